@@ -215,6 +215,6 @@
       needs: [java, programs]
       run: bash .ci/checks/rebalances.sh
     explorer:
-      guards: The explorer and a page of the gallery work in Chromium, and the gallery has no dead link.
+      guards: The explorer and a page of the gallery work in Chromium, also with wrong links, restarts and searches, and the gallery has no dead link.
       needs: [chromium, node, programs]
-      run: bash .ci/checks/explorer.sh --test-name-pattern='^(replication:|KIP-279:|lost-ack:|every link|the index)'
+      run: bash .ci/checks/explorer.sh --test-name-pattern='^(replication:|KIP-279:|lost-ack:|every link|every page|the index|the address|the search|a page keeps|a linked step is readable (at 640|in a dark))'

@@ -24,6 +24,8 @@ pub(crate) struct OwnCheck {
     pub(crate) expected: Expected,
     /// The question file that it comes from.
     pub(crate) file: Option<PathBuf>,
+    /// That file's `title`.
+    pub(crate) title: Option<String>,
     /// The name that the user typed and the keys that differ from it, unless the result's heading says the same.
     pub(crate) asked: Option<String>,
     /// The question as the user wrote it, with the flags.

@@ -1,28 +1,30 @@
 //! `fencepost-model explore`.
 
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use clap::Args;
+use fencepost_core::engine::limits::Cut;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 
-use super::limits::{LimitArgs, Watchdog};
+use super::gallery::Questions;
+use super::limits::{LimitArgs, Watchdog, threads};
 use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
+use super::question_files::{files_in, is_question};
 use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, without_stored_results};
 use super::{CliError, advice, cell, print, warn};
-use crate::bugs::Known;
+use crate::cause::Lab;
 use crate::explorer::catalogue::Counterexample;
-use crate::explorer::pages::{Mode, Pages};
+use crate::explorer::own::OwnPages;
 use crate::explorer::proxy::View;
-use crate::explorer::server::Own;
-use crate::explorer::{address, backend, http, server};
+use crate::explorer::{address, backend, search, server};
 use crate::render::steps::{counted, first_violations};
 use crate::render::trace;
-use crate::route::{Column, NamedBug, Proposal};
+use crate::route::{Column, Proposal};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -35,7 +37,7 @@ Examples:
   fencepost-model show lost-ack --format yaml > lost-ack.yaml
   fencepost-model explore --trace lost-ack.yaml")]
 pub(super) struct Arguments {
-    /// A KIP, a Jira id, a finding, a story or question file, a trace id or file, or a configuration
+    /// A KIP, a Jira id, a finding, a story or question file, a folder of those, a trace id or file, or a configuration
     #[arg(value_name = "NAME")]
     config: Option<String>,
     /// Open at the shortest violation of this property
@@ -53,6 +55,9 @@ pub(super) struct Arguments {
     /// Serve this configuration for a parent process
     #[arg(long, hide = true)]
     backend: Option<String>,
+    /// Search this configuration for a parent process
+    #[arg(long, hide = true)]
+    search: Option<String>,
     /// With a bug's name: the column of its table [default: the first one in which --violates fails]
     #[arg(long, value_enum, help_heading = "Question")]
     column: Option<Column>,
@@ -72,6 +77,19 @@ impl Arguments {
     }
 
     fn serve(&mut self, registry: &Registry) -> Result<u8, CliError> {
+        if let Some(configuration) = &self.backend {
+            backend::serve(registry.resolve(configuration)?.as_ref())?;
+            return Ok(0);
+        }
+        if let Some(configuration) = &self.search {
+            let (subject, limits) = (registry.resolve(configuration)?, self.limits.without_signals());
+            let watched = limits.clone();
+            let _watchdog = Watchdog::start(&limits, move |_| search::report_stuck(&watched));
+            search::run(subject, limits, threads(None));
+            return Ok(0);
+        }
+        let folder = self.config.take_if(|name| Path::new(name).is_dir() && is_question(name, registry));
+        self.overrides.files.extend(folder.map(PathBuf::from));
         self.config.iter_mut().for_each(|name| self.overrides.take_file(name));
         let (name, violates) = (self.config.as_deref().unwrap_or_default(), self.violates.as_deref());
         let is_named = !selection::known(name, registry).is_empty() || Proposal::named(name).is_some();
@@ -86,14 +104,8 @@ impl Arguments {
             selection::mention_others(name, others.iter().map(|other| other.known), "explore");
             (self.config, bug) = (Some(first.name()), Some(first.clone()));
         }
-        if let Some(configuration) = &self.backend {
-            // The page can start a search of the whole configuration, which nothing else would limit.
-            let _watchdog = Watchdog::start(&self.limits.without_signals(), |_| {});
-            backend::serve(registry.resolve(configuration)?.as_ref())?;
-            return Ok(0);
-        }
-        let mut view = None;
-        let scenario = self.scenario(registry)?;
+        let (mut view, has_several) = (None, self.has_several_questions()?);
+        let scenario = if has_several { None } else { self.scenario(registry)? };
         if let Some(chosen @ Scenario { subject, path, property, title, notes, problem, .. }) = &scenario {
             if let Some(message) = chosen.lacks(self.violates.as_deref()) {
                 warn(&message);
@@ -104,9 +116,10 @@ impl Arguments {
                 subject: subject.clone(),
                 path: path.clone(),
                 property: property.map(str::to_owned),
-                title: title.clone(),
+                title: title.clone().or_else(|| self.overrides.title()),
             });
-        } else if self.config.is_some() || self.trace.is_some() || self.violates.is_some() || !self.overrides.is_empty()
+        } else if !has_several
+            && (self.config.is_some() || self.trace.is_some() || self.violates.is_some() || !self.overrides.is_empty())
         {
             view = self.select(registry)?;
             if view.is_none() {
@@ -117,22 +130,22 @@ impl Arguments {
             self.violates.is_none() && self.trace.is_none() && self.overrides.is_empty() && scenario.is_none();
         let bug = bug.filter(|_| is_unchanged);
         let named = bug.as_ref().and_then(|bug| Counterexample::named(bug, registry));
-        let is_calm_story = |chosen: &&Scenario| chosen.property.is_none() && !chosen.headings.is_empty();
-        let steps = scenario
-            .as_ref()
-            .filter(is_calm_story)
-            .and_then(|chosen| chosen.plain_page(&Pages::new(Mode::Served, registry)));
-        let slug = named.as_ref().map(|page| page.slug.clone());
-        let own = match &mut view {
-            Some(view) if named.is_some() => {
-                view.title = named.as_ref().map(|page| page.title.clone());
-                // The pages of the other bugs are always served.
-                Vec::from_iter(named.filter(|_| matches!(bug, Some(NamedBug { known: Known::Limit(..), .. }))))
+        let mut own = OwnPages::default();
+        match (&mut view, &scenario) {
+            // The page of a bug is always served.
+            (Some(view), _) if named.is_some() => view.title = named.as_ref().map(|page| page.title.clone()),
+            (Some(view), Some(chosen)) => match chosen.page(registry) {
+                Some(page) => own.add(None, vec![page.titled(view.title.as_deref())]),
+                None if chosen.headings.is_empty() => {}
+                None => own.add_plain(None, chosen.plain_run()),
+            },
+            (Some(view), None) => own.add(None, Vec::from_iter(page_of(view, registry))),
+            (None, _) => {
+                let checks = self.overrides.checks(&[], None, registry)?;
+                let defaults = if has_several { Vec::new() } else { without_stored_results(registry) };
+                own = Questions::answer(&checks, &defaults, self.limits.without_signals(), registry)?.pages;
             }
-            Some(_) if scenario.is_some() => Vec::from_iter(scenario.and_then(|chosen| chosen.page(registry))),
-            Some(view) => Vec::from_iter(page_of(view, registry)),
-            None => Search::start(&self.limits).counterexamples(&without_stored_results(registry), registry)?,
-        };
+        }
         let (listener, address) = address::listen(&self.address)?;
         match bug.as_ref().filter(|bug| *bug.shown() != bug.shortest) {
             Some(bug) => {
@@ -141,15 +154,21 @@ impl Arguments {
             }
             None => view.iter().try_for_each(|view| print_violations(view.subject.as_ref(), &view.path))?,
         }
-        let page = slug.as_deref().or(own.first().map(|page| page.slug.as_str())).filter(|_| view.is_some());
-        let url = announce(address, view.as_ref(), page.or(steps.as_ref().map(|_| server::STEPS)), is_named)?;
-        let own = steps.map_or(Own::Counterexamples(own), Own::Steps);
+        let page = named.as_ref().map(|page| page.slug.as_str()).or(own.slugs().next()).filter(|_| view.is_some());
+        let url = announce(address, view.as_ref(), page, is_named)?;
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
-        let server = http::Server::start(listener, &self.address)
+        let LimitArgs { time_limit, state_limit, memory_limit } = self.limits;
+        let limits = [
+            (Cut::Time, "time", time_limit),
+            (Cut::States, "state", state_limit),
+            (Cut::Memory, "memory", Some(memory_limit)),
+        ];
+        let limits =
+            limits.into_iter().filter_map(|(cut, name, value)| Some((cut, format!("--{name}-limit={}", value?))));
+        server::serve((listener, &self.address), registry, view, own, limits.collect())
             .map_err(|source| address::ServeError::Bind { address, source })?;
-        server::serve(&server, registry, view, own, self.limits.memory_limit);
         Ok(0)
     }
 
@@ -168,7 +187,14 @@ impl Arguments {
             None => Selection::named(name, self.violates.as_deref(), overrides, &Search::start(limits), registry)?,
         };
         let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
-        Ok(path.map(|path| View { subject, path, property, title: None }))
+        Ok(path.map(|path| View { subject, path, property, title: overrides.title() }))
+    }
+
+    /// True if the arguments are several question files, and no flag needs a single one.
+    fn has_several_questions(&self) -> Result<bool, CliError> {
+        let files = self.overrides.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?;
+        let needs_one = self.violates.is_some() || self.trace.is_some() || !self.steps.is_empty();
+        Ok(files.concat().len() > 1 && !needs_one && self.config.as_ref().is_none_or(String::is_empty))
     }
 
     fn scenario(&self, registry: &Registry) -> Result<Option<Scenario>, CliError> {
@@ -186,7 +212,8 @@ impl Arguments {
 /// Creates the page of the view's violation, and gives the view its title.
 fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
     let property = view.subject.find_property(view.property.as_ref()?).ok()?;
-    let page = Counterexample::own(registry, &view.subject, property, view.path.clone());
+    let cause = Lab::quick(registry).diagnose_path(view.subject.as_ref(), &view.path, view.property.as_ref()?);
+    let page = Counterexample::own(&view.subject, property, view.path.clone(), cause).titled(view.title.as_deref());
     view.title = Some(page.title.clone());
     Some(page)
 }

@@ -1,22 +1,32 @@
 //! `fencepost-model gallery`.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+use std::sync::Arc;
 use std::{fs, io};
 
 use clap::Args;
-use fencepost_core::registry::{Registry, UnknownName, matches};
+use fencepost_core::engine::facts::ones;
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::{Registry, Subject, UnknownName, matches};
 use fencepost_fixtures::program::OutputFolder;
 
-use super::limits::LimitArgs;
+use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;
 use super::question_files::is_question;
 use super::scenario::Scenario;
 use super::selection::{Search, modelled, without_stored_results};
 use super::{CliError, print, warn};
+use crate::cause::{Lab, harm_rank};
+use crate::check::own::OwnCheck;
+use crate::check::scope::Unviolated;
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
+use crate::explorer::own::{OwnPages, PlainRun};
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
+use crate::render::check::scope;
 use crate::route::{Proposal, bugs_named};
+use crate::story::Storyline;
 
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
 
@@ -43,16 +53,35 @@ impl Arguments {
         let files: Vec<_> = self.globs.extract_if(.., |argument| is_question(argument, registry)).collect();
         self.overrides.files.extend(files.into_iter().map(PathBuf::from));
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
-        let entries = self.select(registry)?;
+        let limits = self.limits.without_signals();
+        let (Questions { pages: own, mut is_cut, .. }, stored) = self.select(limits.clone(), registry)?;
+        let (pages, mut entries) = (Pages::new(Mode::Static, registry), own.counterexamples);
+        let mut texts = entries.iter().map(|entry| pages.counterexample(entry)).collect::<Result<Vec<_>, _>>()?;
+        let wanted = entries.len() + stored.len();
+        for entry in stored.into_iter().take_while(|_| limits.stopped().is_none()) {
+            texts.push(pages.counterexample(&entry)?);
+            entries.push(entry);
+        }
+        if entries.len() < wanted {
+            warn(&format!("the time limit left out {} of {wanted} counterexamples", wanted - entries.len()));
+            is_cut = true;
+        }
+        let complete = self.globs.is_empty() && self.overrides.is_empty() && entries.len() == wanted;
+        let listed = listed_findings(&entries, complete);
+        let findings = linked_findings(&entries, &listed);
+        // The index comes first, because it marks the directory as a gallery if the run is interrupted.
+        let mut files = vec![("index.html".to_owned(), pages.index((&entries, &own.plain), &listed, complete, None))];
+        files.extend(findings.iter().map(|one| (manual::file(one), pages.finding(one, &findings, &entries))));
+        files.extend(entries.iter().map(|entry| format!("{}.html", entry.slug)).zip(texts));
+        files.extend(own.plain.iter().filter_map(|run| Some((format!("{}.html", run.slug), pages.plain(run)?))));
+        let count = if files.len() == 1 { "1 page".to_owned() } else { format!("{} pages", files.len()) };
+        files.extend(ASSETS.map(|(name, text)| (name.to_owned(), text.to_owned())));
         let mut folder = OutputFolder::open(&self.out)?;
-        let written = self.write(&mut folder, &entries, registry);
+        let written = self.write(&mut folder, &files);
         folder.save_manifest()?;
-        let pages = match written? {
-            1 => "1 page".to_owned(),
-            count => format!("{count} pages"),
-        };
-        print(format!("Wrote {pages}. Open {}\n", self.out.join("index.html").display()))?;
-        Ok(0)
+        written?;
+        print(format!("Wrote {count}. Open {}\n", self.out.join("index.html").display()))?;
+        Ok(if is_cut { CUT_SHORT } else { 0 })
     }
 
     /// The arguments, with each bug under its own name, or under its configuration's if the flags change that. A known
@@ -74,7 +103,12 @@ impl Arguments {
         Ok(all)
     }
 
-    fn select(&self, registry: &Registry) -> Result<Vec<Counterexample>, CliError> {
+    /// Returns the pages of the user's questions, and the stored counterexamples that the arguments name.
+    fn select<'a>(
+        &self,
+        limits: Limits,
+        registry: &'a Registry,
+    ) -> Result<(Questions<'a>, Vec<Counterexample>), CliError> {
         let mut stored = counterexamples(registry);
         let selects = |entry: &Counterexample, globs: &[String]| {
             globs.iter().any(|glob| matches(glob, &entry.name) || matches(glob, &entry.configuration))
@@ -95,58 +129,25 @@ impl Arguments {
             }
         }
         let checks = self.overrides.checks(&names, None, registry)?;
-        checks
-            .iter()
-            .flat_map(|check| check.custom.warnings.iter().chain(&check.custom.assumptions))
-            .for_each(|one| warn(one));
-        let mut own: Vec<_> =
-            checks.iter().filter(|check| check.story.is_none()).map(|check| check.custom.subject.clone()).collect();
+        let mut defaults = Vec::new();
         if self.globs.is_empty() && self.overrides.is_empty() {
-            own = without_stored_results(registry);
+            defaults = without_stored_results(registry);
         } else if checks.is_empty() && globs.is_empty() {
             return Err(CliError::Usage(NEEDS_NAME));
         } else {
             stored.retain(|entry| selects(entry, &globs));
         }
-        let mut entries = Search::start(&self.limits).counterexamples(&own, registry)?;
-        for (check, story) in checks.iter().filter_map(|check| Some((check, check.story.as_ref()?))) {
-            let scenario = Scenario::of_story(check, story, None, &self.limits)?;
-            scenario.problem.iter().for_each(|problem| warn(&format!("{}: {problem}", check.arguments)));
-            entries.extend(scenario.page(registry));
-        }
-        entries.extend(stored);
-        Ok(entries)
+        Ok((Questions::answer(&checks, &defaults, limits, registry)?, stored))
     }
 
-    /// Returns the number of pages.
-    fn write(
-        &self,
-        folder: &mut OutputFolder<'_>,
-        entries: &[Counterexample],
-        registry: &Registry,
-    ) -> Result<usize, CliError> {
-        let page = |entry: &Counterexample| self.out.join(format!("{}.html", entry.slug));
-        let pages = Pages::new(Mode::Static, registry);
-        let complete = self.globs.is_empty() && self.overrides.is_empty();
-        let listed = listed_findings(entries, complete);
-        let (index, findings) = (pages.index(entries, &listed, complete), linked_findings(entries, &listed));
-        // The index comes first, because it marks the directory as a gallery if the run is interrupted.
-        let shared = [("index.html", index.as_str())].into_iter().chain(ASSETS);
-        let mut shared: Vec<_> = shared.map(|(name, text)| (self.out.join(name), text.to_owned())).collect();
-        shared.extend(
-            findings.iter().map(|one| (self.out.join(manual::file(one)), pages.finding(one, &findings, entries))),
-        );
-        for path in shared.iter().map(|(path, _)| path.clone()).chain(entries.iter().map(page)) {
-            folder.check(&path)?;
-        }
-        let mut write = |path: &Path, text: &str| {
-            let change = folder.write(path, text)?;
+    /// Writes each file's text under its name, unless one of them cannot be written.
+    fn write(&self, folder: &mut OutputFolder<'_>, files: &[(String, String)]) -> Result<(), CliError> {
+        files.iter().try_for_each(|(name, _)| folder.check(&self.out.join(name)))?;
+        for (name, text) in files {
+            let change = folder.write(&self.out.join(name), text)?;
             change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
-            Ok::<_, CliError>(())
-        };
-        shared.iter().try_for_each(|(path, text)| write(path, text))?;
-        entries.iter().try_for_each(|entry| write(&page(entry), &pages.counterexample(entry)?))?;
-        Ok(1 + findings.len() + entries.len())
+        }
+        Ok(())
     }
 
     fn check_folder(&self) -> io::Result<()> {
@@ -155,5 +156,99 @@ impl Arguments {
             return Ok(());
         }
         Err(io::Error::other("the directory is not empty and is not a gallery; choose another with --out"))
+    }
+}
+
+/// The pages of a user's questions. Each question gets at least one, whatever its result.
+pub(super) struct Questions<'a> {
+    pub(super) pages: OwnPages,
+    /// True if a limit has ended a search.
+    is_cut: bool,
+    /// All questions share the time limit.
+    limits: Limits,
+    registry: &'a Registry,
+}
+
+impl<'a> Questions<'a> {
+    /// Plays the stories first, because a search can use up the time. `defaults` are further configurations to search.
+    pub(super) fn answer(
+        checks: &[OwnCheck],
+        defaults: &[Arc<dyn Subject>],
+        limits: Limits,
+        registry: &'a Registry,
+    ) -> Result<Self, CliError> {
+        let mut all = Self { pages: OwnPages::default(), is_cut: false, limits, registry };
+        for check in checks {
+            check.custom.warnings.iter().chain(&check.custom.assumptions).for_each(|one| warn(one));
+            check.story.iter().try_for_each(|story| all.play(check, story))?;
+        }
+        for check in checks.iter().filter(|check| check.story.is_none()) {
+            all.search(&check.custom.subject, Some(check));
+        }
+        for subject in defaults {
+            all.search(subject, None);
+        }
+        Ok(all)
+    }
+
+    fn play(&mut self, check: &OwnCheck, story: &Storyline) -> Result<(), CliError> {
+        let told = Scenario::of_story(check, story, None, &Search::within(self.limits.clone()));
+        let scenario = match told {
+            Err(undecided @ CliError::Undecided { .. }) => {
+                self.is_cut = true;
+                self.without_steps(&check.custom.subject, Some(check), undecided.to_string());
+                return Ok(());
+            }
+            other => other?,
+        };
+        scenario.problem.iter().for_each(|problem| warn(&format!("{}: {problem}", check.arguments)));
+        self.is_cut |= scenario.problem.is_some() && self.limits.stopped().is_some();
+        match scenario.page(self.registry) {
+            Some(page) => self.pages.add(Some(check), vec![page]),
+            None => self.pages.add_plain(Some(check), scenario.plain_run()),
+        }
+        Ok(())
+    }
+
+    /// Adds the violations of a configuration, the most harmful first. Those that were found before a limit count too.
+    fn search(&mut self, shared: &Arc<dyn Subject>, check: Option<&OwnCheck>) {
+        let (subject, search) = (shared.as_ref(), Search::within(self.limits.clone()));
+        let ((counted, survey), properties, name) = (search.count(subject, None), subject.properties(), subject.name());
+        let shortest = |index| Some((index, search.shortest(subject, survey.as_ref(), index).path?));
+        let mut violated: Vec<_> = ones(counted.failed).filter_map(shortest).collect();
+        let cut = counted.cut.or(self.limits.stopped().filter(|_| violated.len() < ones(counted.failed).count()));
+        drop((search, survey));
+        violated.sort_by_key(|(index, _)| harm_rank(subject.model(), properties[*index].id));
+        self.is_cut |= cut.is_some();
+        let undecided =
+            cut.map(|cut| format!("The search of {name} was cut short ({cut}), so it may have missed violations."));
+        let rest = Unviolated::of(subject, &counted);
+        if violated.is_empty() {
+            let passed = rest.map(|rest| {
+                let how = if rest.sampled { " on random walks, which prove nothing" } else { "" };
+                format!("{name} has no counterexample{how}.\n{}", scope::open_points(subject, &rest))
+            });
+            return self.without_steps(shared, check, undecided.or(passed).expect("a search is complete or cut short"));
+        }
+        let warnings =
+            rest.iter().flat_map(|rest| rest.warnings(&|_| true)).map(|warning| format!("{name}: {warning}"));
+        warnings.chain(undecided.clone()).for_each(|warning| warn(&warning));
+        let page = |(index, path): (usize, Indices)| {
+            let has_time = self.limits.stopped().is_none();
+            let cause = has_time.then(|| Lab::quick(self.registry).diagnose_path(subject, &path, properties[index].id));
+            let mut page = Counterexample::own(shared, index, path, cause.flatten());
+            page.notes.extend(undecided.clone());
+            page.notes.extend((!has_time).then(|| "No time was left to name the cause.".to_owned()));
+            page
+        };
+        let pages = violated.into_iter().map(page).collect();
+        self.pages.add(check, pages);
+    }
+
+    /// Prints the result of a question that has no steps to show, and gives it a page with its initial state.
+    fn without_steps(&mut self, subject: &Arc<dyn Subject>, check: Option<&OwnCheck>, result: String) {
+        warn(&result);
+        let title = check.and_then(|check| check.title.clone()).unwrap_or_else(|| subject.name().to_owned());
+        self.pages.add_plain(check, PlainRun::new(subject, Indices(vec![0]), Some(title), Vec::new(), vec![result]));
     }
 }

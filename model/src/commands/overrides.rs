@@ -37,9 +37,9 @@ pub(super) struct Overrides {
     /// Read the configuration from a YAML file, or from each one in a folder; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
     pub(super) files: Vec<PathBuf>,
-    /// The name of the one configuration in `files`. A pipe can be read only once.
+    /// The name and the title of the one configuration in `files`. A pipe can be read only once.
     #[arg(skip)]
-    resolved: OnceCell<String>,
+    resolved: OnceCell<(String, Option<String>)>,
 }
 
 /// Lets `--config FILE` stand in for a required name, which is then empty.
@@ -92,6 +92,7 @@ impl Overrides {
             checks.push(OwnCheck {
                 expected: Expected::default(),
                 file: None,
+                title: None,
                 asked: is_renamed.then(|| asked(name, &custom, registry)),
                 design: wording::with_changes(name, self.changes()),
                 note: wording::meaning_of(name, registry),
@@ -138,6 +139,7 @@ impl Overrides {
         Ok(OwnCheck {
             expected,
             file: Some(path.to_owned()),
+            title: file.title(),
             asked,
             design: wording::design(&given, &custom, &self.set, registry),
             note: wording::meaning_of(&file.configuration, registry),
@@ -176,8 +178,13 @@ impl Overrides {
             return Ok(None);
         }
         let mut check = self.only(given, registry)?;
-        self.resolved.get_or_init(|| check.custom.subject.name().to_owned());
+        self.resolved.get_or_init(|| (check.custom.subject.name().to_owned(), check.title.clone()));
         Ok(check.story.take().map(|story| (check, story)))
+    }
+
+    /// The title of the question file that [`Self::story`] has read.
+    pub(super) fn title(&self) -> Option<String> {
+        self.resolved.get()?.1.clone()
     }
 
     /// The one configuration that `given` and the flags describe, after its warnings.
@@ -198,7 +205,7 @@ impl Overrides {
             custom.ok().and_then(|custom| custom.assumptions).inspect(|assumptions| warn(assumptions));
             return Ok(given.to_owned());
         }
-        if let Some(name) = self.resolved.get() {
+        if let Some((name, _)) = self.resolved.get() {
             return Ok(name.clone());
         }
         match self.only(given, registry)? {

@@ -14,7 +14,7 @@ use super::{CliError, warn};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::check::own::OwnCheck;
 use crate::explorer::catalogue::Counterexample;
-use crate::explorer::pages::Pages;
+use crate::explorer::own::PlainRun;
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
 use crate::story::{Storyline, Told};
@@ -70,7 +70,7 @@ impl Scenario {
     fn start(request: Request<'_>, registry: &Registry) -> Result<Option<Self>, CliError> {
         let Request { name, violates, steps, overrides, limits } = request;
         if let Some((check, story)) = overrides.story(name, registry)? {
-            return Self::of_story(&check, &story, violates, limits).map(Some);
+            return Self::of_story(&check, &story, violates, &Search::start(limits)).map(Some);
         }
         if steps.is_empty() && !overrides.change_keys() {
             return Ok(None);
@@ -95,12 +95,11 @@ impl Scenario {
         check: &OwnCheck,
         story: &Storyline,
         violates: Option<&str>,
-        limits: &LimitArgs,
+        search: &Search,
     ) -> Result<Self, CliError> {
         let (subject, properties) = (&check.custom.subject, check.custom.subject.properties());
         let wanted = violates.map(|name| subject.find_property(name)).transpose()?;
-        let Told { played, impossible, limit, stall, warnings } =
-            story.tell(subject.as_ref(), &Search::start(limits).limits);
+        let Told { played, impossible, limit, stall, warnings } = story.tell(subject.as_ref(), &search.limits);
         for warning in warnings.into_iter().chain(stall) {
             warn(&warning);
         }
@@ -196,10 +195,10 @@ impl Scenario {
     }
 
     /// The page of steps without a violation.
-    pub(super) fn plain_page(&self, pages: &Pages<'_>) -> Option<String> {
+    pub(super) fn plain_run(&self) -> PlainRun {
         let untitled = self.story.as_ref().map(|story| format!("A story of {}", story.protocol));
-        let title = self.title.as_deref().or(untitled.as_deref());
-        pages.scenario(self.subject.as_ref(), &self.path, title, &self.headings, &self.all_notes())
+        let results = [scenario::results(self.subject.as_ref(), &self.path), self.all_notes()].concat();
+        PlainRun::new(&self.subject, self.path.clone(), self.title.clone().or(untitled), self.headings.clone(), results)
     }
 
     fn all_notes(&self) -> Vec<String> {

@@ -39,6 +39,7 @@ const NEEDS_PROPERTY: CliError = CliError::Usage("name the violated property wit
 #[derive(Debug, Args)]
 #[command(
     mut_arg("what", optional_with_file),
+    mut_arg("files", |files| files.help("Read the configuration from a YAML file; --set and --rule override it")),
     after_help = "\
 Examples:
   fencepost-model show KIP-279
@@ -268,6 +269,7 @@ impl Arguments {
             Format::Html => {
                 let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
                 chosen.property = scenario::main_violation(subject, path, property);
+                chosen.title = self.overrides.title();
                 page(&chosen, registry)?
             }
             Format::Yaml => trace::yaml(subject, path, property.ok_or(NEEDS_PROPERTY)?)?,
@@ -342,7 +344,7 @@ fn page(chosen: &Scenario, registry: &Registry) -> Result<String, CliError> {
     if let Some(entry) = chosen.page(registry) {
         return Ok(pages.counterexample(&entry)?);
     }
-    chosen.plain_page(&pages).ok_or(NO_PICTURES)
+    pages.plain(&chosen.plain_run()).ok_or(NO_PICTURES)
 }
 
 /// Where the design errs on a path that violates `property`, as the path's page says it.

@@ -19,7 +19,7 @@ pub enum ServeError {
     /// The address is already in use.
     #[error("{0} is in use; choose another with --address, or use port 0 to pick a free port")]
     InUse(SocketAddr),
-    /// Binding failed for another reason.
+    /// Binding failed for another reason, or no more connections can be accepted.
     #[error("cannot listen on {address}: {source}")]
     Bind {
         /// The resolved address.

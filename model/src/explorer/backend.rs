@@ -1,4 +1,4 @@
-//! Stateright's explorer in child processes, or in threads.
+//! Stateright's explorer in child processes.
 //!
 //! Stateright's server takes one model and never returns, so only the end of its process frees it. A child exits when its
 //! standard input closes, which also happens if the parent is killed.
@@ -8,13 +8,12 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
-use std::sync::Arc;
 use std::time::Duration;
 
 use fencepost_core::registry::Subject;
 
-/// The maximum number of child processes, each serving one configuration. A child that has ended is restarted at the
-/// next request for it.
+/// The maximum number of child processes, each serving one configuration. They keep no state, so one that has ended
+/// is restarted at the next request for it.
 const CAPACITY: usize = 4;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -24,34 +23,36 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
     std::env::set_current_dir(tempfile::tempdir()?)?;
     let address = TcpListener::bind("127.0.0.1:0")?.local_addr()?;
     writeln!(io::stdout(), "{address}")?;
-    std::thread::spawn(|| {
-        let _ = io::copy(&mut io::stdin(), &mut io::sink());
-        std::process::exit(0)
-    });
+    exit_with_input();
     subject.serve(address);
     Ok(())
 }
 
+/// Ends this process as soon as its standard input closes.
+pub(super) fn exit_with_input() {
+    std::thread::spawn(|| {
+        let _ = io::copy(&mut io::stdin(), &mut io::sink());
+        std::process::exit(0)
+    });
+}
+
+/// Starts this program's `explore` with these arguments, and with pipes to its input and output.
+pub(super) fn spawn(arguments: &[String]) -> io::Result<Child> {
+    // On Linux, this link leads to the running program even after a new one was installed over it.
+    let running = Some(PathBuf::from("/proc/self/exe")).filter(|link| link.exists());
+    let mut command = Command::new(running.map_or_else(std::env::current_exe, Ok)?);
+    command.arg("explore").args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()
+}
+
+#[derive(Default)]
 pub(super) struct Backends {
     /// The running child processes, most recently used first.
     running: VecDeque<Backend>,
-    /// The memory limit of each child.
-    memory_mb: u64,
 }
 
 impl Backends {
-    pub(super) fn new(memory_mb: u64) -> Self {
-        Self { running: VecDeque::new(), memory_mb }
-    }
-
-    /// Sends a request to the explorer of a configuration. Returns the body, or `None` for an unknown route.
-    pub(super) fn request(
-        &mut self,
-        subject: &Arc<dyn Subject>,
-        method: &str,
-        route: &str,
-    ) -> io::Result<Option<String>> {
-        let configuration = subject.name();
+    /// Returns the body of a route that Stateright's explorer has for this configuration.
+    pub(super) fn get(&mut self, configuration: &str, route: &str) -> io::Result<String> {
         let mut attempt = || {
             let running = self
                 .running
@@ -59,8 +60,8 @@ impl Backends {
                 .position(|backend| backend.configuration == configuration)
                 .and_then(|index| self.running.remove(index));
             self.running.truncate(CAPACITY - 1);
-            let mut backend = running.map_or_else(|| Backend::start(configuration, self.memory_mb), Ok)?;
-            let body = backend.request(method, route)?;
+            let mut backend = running.map_or_else(|| Backend::start(configuration), Ok)?;
+            let body = backend.get(route)?;
             self.running.push_front(backend);
             Ok(body)
         };
@@ -85,13 +86,8 @@ impl Drop for Process {
 }
 
 impl Backend {
-    fn start(configuration: &str, memory_mb: u64) -> io::Result<Self> {
-        // On Linux, this link leads to the running program even after a new one was installed over it.
-        let running = Some(PathBuf::from("/proc/self/exe")).filter(|link| link.exists());
-        let mut command = Command::new(running.map_or_else(std::env::current_exe, Ok)?);
-        command.args(["explore", "--backend", configuration, "--memory-limit", &memory_mb.to_string()]);
-        command.stdin(Stdio::piped()).stdout(Stdio::piped());
-        let (mut process, mut line) = (Process(command.spawn()?), String::new());
+    fn start(configuration: &str) -> io::Result<Self> {
+        let (mut process, mut line) = (Process(spawn(&[format!("--backend={configuration}")])?), String::new());
         BufReader::new(process.0.stdout.as_mut().expect("the output is piped")).read_line(&mut line)?;
         let address = line.trim().parse().map_err(|_| io::Error::other("the explorer's process did not start"))?;
         Ok(Self { configuration: configuration.to_owned(), address, process })
@@ -111,12 +107,12 @@ impl Backend {
     }
 
     /// With HTTP/1.0 the response is not chunked, and it ends when the connection closes.
-    fn request(&mut self, method: &str, route: &str) -> io::Result<Option<String>> {
+    fn get(&mut self, route: &str) -> io::Result<String> {
         let (mut stream, mut response) = (self.connect()?, String::new());
         stream.set_read_timeout(Some(TIMEOUT))?;
-        stream.write_all(format!("{method} /{route} HTTP/1.0\r\n\r\n").as_bytes())?;
+        stream.write_all(format!("GET /{route} HTTP/1.0\r\n\r\n").as_bytes())?;
         stream.read_to_string(&mut response)?;
         let (head, body) = response.split_once("\r\n\r\n").ok_or(io::ErrorKind::UnexpectedEof)?;
-        Ok((head.split(' ').nth(1) == Some("200")).then(|| body.to_owned()))
+        if head.split(' ').nth(1) == Some("200") { Ok(body.to_owned()) } else { Err(io::Error::other(body.to_owned())) }
     }
 }

@@ -1,83 +1,51 @@
-//! Accepts the browser's requests, one per connection, and refuses those that another site's page makes.
-//!
-//! `tiny_http` is not used, because it stops for good when the process runs out of file descriptors, and it can leave a
-//! connection waiting while others stay open.
+//! Receives the browser's requests, refuses those that another site's page makes, and sends the responses.
 
-use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::{IpAddr, TcpListener, TcpStream};
-use std::sync::mpsc::{self, Receiver, Sender};
-use std::thread;
-use std::time::Duration;
+use std::io;
+use std::net::{IpAddr, TcpListener};
 
-const HEAD_BYTES: u64 = 1 << 20;
-/// Frees the descriptor of a connection that sends or reads nothing.
-const TIMEOUT: Duration = Duration::from_secs(10);
-const ACCEPT_BACKOFF: Duration = Duration::from_millis(50);
+use tiny_http::{Header, Request, Response, Server};
 
-pub(super) struct Request {
-    pub(super) method: String,
-    pub(super) url: String,
-    response: Sender<String>,
+pub(super) struct Reply {
+    pub(super) status: u16,
+    pub(super) header: (&'static str, String),
+    pub(super) body: String,
 }
 
-impl Request {
-    pub(super) fn respond(self, status: &str, header: &str, body: &str) {
-        // A client that has left is not an error.
-        let _ = self.response.send(response(status, header, body));
+impl Reply {
+    pub(super) fn new(status: u16, content_type: &str, body: impl Into<String>) -> Self {
+        Self { status, header: ("Content-Type", format!("{content_type}; charset=utf-8")), body: body.into() }
+    }
+
+    pub(super) fn text(status: u16, body: impl Into<String>) -> Self {
+        Self::new(status, "text/plain", body)
     }
 }
 
-fn response(status: &str, header: &str, body: &str) -> String {
-    format!("HTTP/1.1 {status}\r\n{header}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}", body.len())
+pub(super) fn header<'a>(request: &'a Request, name: &'static str) -> Option<&'a str> {
+    request.headers().iter().find(|header| header.field.equiv(name)).map(|header| header.value.as_str())
 }
 
-pub(crate) struct Server(pub(super) Receiver<Request>);
-
-impl Server {
-    /// `address` is the listener's address as the user wrote it.
-    pub(crate) fn start(listener: TcpListener, address: &str) -> io::Result<Self> {
-        // Validate the `Host` header only on loopback. On other interfaces, the server cannot know all of its host
-        // names.
-        let own_name = listener.local_addr()?.ip().is_loopback().then(|| host_name(address));
-        let (sender, requests) = mpsc::channel();
-        thread::spawn(move || {
-            for stream in listener.incoming() {
-                let (sender, own_name) = (sender.clone(), own_name.clone());
-                let serve =
-                    |stream| thread::Builder::new().spawn(move || exchange(stream, own_name.as_deref(), &sender));
-                if stream.and_then(serve).is_err() {
-                    thread::sleep(ACCEPT_BACKOFF);
-                }
-            }
-        });
-        Ok(Self(requests))
+/// Serves until no connection can be accepted. `address` is the listener's address as the user wrote it.
+pub(super) fn serve(listener: TcpListener, address: &str, reply: &mut dyn FnMut(&Request) -> Reply) -> io::Result<()> {
+    // Validate the `Host` header only on loopback. On other interfaces, the server cannot know all of its host names.
+    let own_name = listener.local_addr()?.ip().is_loopback().then(|| host_name(address));
+    let server = Server::from_listener(listener, None).map_err(io::Error::other)?;
+    loop {
+        let request = server.recv()?;
+        let Reply { status, header, body } =
+            if is_foreign(header(&request, "Host"), header(&request, "Origin"), own_name.as_deref()) {
+                Reply::text(403, "The request names another site. Use the address that `explore` printed.\n")
+            } else {
+                reply(&request)
+            };
+        let mut response = Response::from_data(body).with_status_code(status).with_chunked_threshold(usize::MAX);
+        // After a restart, the same address can have other contents.
+        for (name, value) in [header, ("Cache-Control", "no-store".to_owned())] {
+            response.add_header(Header::from_bytes(name, value).expect("media types and locations are ASCII"));
+        }
+        // A client that reads slowly must not block the others, and one that has left is not an error.
+        std::thread::spawn(move || request.respond(response));
     }
-}
-
-/// Runs on the connection's own thread, so that a slow client does not block the others.
-fn exchange(mut stream: TcpStream, own_name: Option<&str>, server: &Sender<Request>) -> io::Result<()> {
-    stream.set_read_timeout(Some(TIMEOUT))?;
-    stream.set_write_timeout(Some(TIMEOUT))?;
-    let lines = BufReader::new((&stream).take(HEAD_BYTES)).lines();
-    let head = lines.take_while(|line| !line.as_ref().is_ok_and(String::is_empty)).collect::<io::Result<Vec<_>>>()?;
-    let header = |wanted: &str| {
-        let mut headers = head.iter().skip(1).filter_map(|line| line.split_once(':'));
-        headers.find(|(name, _)| name.eq_ignore_ascii_case(wanted)).map(|(_, value)| value.trim())
-    };
-    let plain = |status, body| response(status, "Content-Type: text/plain; charset=utf-8", body);
-    let text = match head.first().map(|line| line.split(' ').collect::<Vec<_>>()).as_deref() {
-        Some([_, _, _]) if is_foreign(header("Host"), header("Origin"), own_name) => {
-            plain("403 Forbidden", "The request names another site. Use the address that `explore` printed.\n")
-        }
-        Some([method, url, _]) => {
-            let (response, answer) = mpsc::channel();
-            let request = Request { method: (*method).to_owned(), url: (*url).to_owned(), response };
-            server.send(request).map_err(|_| io::ErrorKind::BrokenPipe)?;
-            answer.recv().map_err(io::Error::other)?
-        }
-        _ => plain("400 Bad Request", "This is not an HTTP request.\n"),
-    };
-    stream.write_all(text.as_bytes())
 }
 
 /// Returns true for a request from another site's page. The `Origin` header reveals that, or the `Host` header does

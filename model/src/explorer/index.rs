@@ -1,18 +1,25 @@
-//! The rows of the index: one per bug, with the findings first and by rank.
+//! The rows of the index: one per bug, with the findings first and by rank. A row's names work in the search and as addresses.
 
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::history;
 use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::catalogue::{Counterexample, Group};
 use super::manual;
-use crate::bugs::Presence;
-use crate::route::{self, Design, bugs_named, designs};
+use crate::bugs::{Known, Presence};
+use crate::route::{self, Design, NamedBug, Proposal, bugs_named, designs};
+
+/// The ranks of a row's names. A name that several rows share means the one with the lowest rank, as it does in the
+/// commands. A finding's aliases come after an own name, by the finding's rank.
+const OWN_NAME: usize = 0;
+const PAST_BUGS_ALIAS: usize = 1_000;
+const TITLE: usize = 2_000;
 
 #[derive(Serialize)]
 pub(super) struct Bug<'a> {
@@ -28,10 +35,14 @@ pub(super) struct Bug<'a> {
     counts: bool,
     /// Further text for the search.
     words: String,
+    /// The [`key`] of each name and title, with its rank.
+    names: Vec<(String, usize)>,
+    /// Where the title leads.
+    link: String,
     /// The link to the finding's page.
     page: Option<String>,
     releases: Vec<String>,
-    /// The first one is the row's main link. A finding that no model shows has none.
+    /// The first one is the row's main link. A bug that no model shows has none.
     counterexamples: Vec<&'a Counterexample>,
 }
 
@@ -106,8 +117,28 @@ fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<Strin
     all.iter().filter(|release| is_in(**release)).map(ToString::to_string).collect()
 }
 
-/// `findings` are those that get a row.
-pub(super) fn bugs<'a>(entries: &'a [Counterexample], findings: &[&'static Finding]) -> Vec<Bug<'a>> {
+/// The form in which names and titles are compared: without letter case, spaces and punctuation. The page's script has
+/// the same rule.
+pub(super) fn key(name: &str) -> String {
+    name.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect()
+}
+
+/// The link of the row with this name or title, or that of its counterexample with this name.
+pub(super) fn link_named(name: &str, bugs: &[Bug<'_>]) -> Option<String> {
+    let wanted = key(name);
+    let names = bugs.iter().flat_map(|bug| bug.names.iter().map(move |(own, rank)| (own, rank, bug)));
+    let (.., bug) = names.filter(|(own, ..)| **own == wanted).min_by_key(|(_, rank, _)| **rank)?;
+    let is_named = |one: &&&Counterexample| [&one.name, &one.slug, &one.title].iter().any(|own| key(own) == wanted);
+    Some(bug.counterexamples.iter().find(is_named).map_or_else(|| bug.link.clone(), |one| format!("{}.html", one.slug)))
+}
+
+/// `findings` are those that get a row. A `complete` index also lists the bugs of Kafka's history that no model shows.
+pub(super) fn bugs<'a>(
+    entries: &'a [Counterexample],
+    findings: &[&'static Finding],
+    complete: bool,
+    registry: &Registry,
+) -> Vec<Bug<'a>> {
     let releases = releases();
     let mut by_bug = IndexMap::<&str, Vec<_>>::new();
     for entry in entries {
@@ -115,45 +146,105 @@ pub(super) fn bugs<'a>(entries: &'a [Counterexample], findings: &[&'static Findi
     }
     let mut all = Vec::new();
     for finding in findings {
-        let words = [
-            finding.alias.unwrap_or_default(),
-            finding.jira.unwrap_or_default(),
-            finding.demo.unwrap_or_default(),
-            finding.cause,
-            finding.conditions,
-            finding.actual,
-        ];
+        let words = [finding.cause, finding.conditions, finding.actual].into_iter().chain(finding.other_names());
         all.push(Bug {
-            group: Group::Finding,
-            name: finding.name,
-            title: finding.title,
-            protocol: finding.protocol,
             impact: Some(finding.impact),
             symptoms: finding.symptoms,
             same_cause_as: finding.same_cause_as.map(|_| finding.lead().title),
             counts: finding.counts_as_bug(),
-            words: [&words, finding.related].concat().join(" "),
+            words: words.chain(finding.related.iter().copied()).collect::<Vec<_>>().join(" "),
+            link: manual::link(finding),
             page: Some(manual::link(finding)),
             releases: releases_of(finding, &releases),
             counterexamples: by_bug.shift_remove(finding.name).unwrap_or_default(),
+            ..Bug::new(Group::Finding, finding.name, finding.title, finding.protocol)
         });
     }
     all.extend(by_bug.into_values().map(|counterexamples| {
         let first = counterexamples[0];
         Bug {
-            group: first.group,
-            name: &first.name,
-            title: &first.title,
-            protocol: &first.protocol,
             impact: first.finding.map(|finding| finding.impact),
             symptoms: first.finding.map_or(&[], |finding| finding.symptoms),
-            same_cause_as: None,
-            counts: false,
-            words: String::new(),
             page: first.finding.map(manual::link),
             releases: releases_of_design(first, &releases),
             counterexamples,
+            ..Bug::new(first.group, &first.name, &first.title, &first.protocol)
         }
     }));
+    let has_no_model = |bug: &&'static _| complete && !findings.is_empty() && NamedBug::of(Known::Fixed(bug)).is_none();
+    all.extend(history().bugs.iter().filter(has_no_model).map(|bug| Bug {
+        impact: Some(bug.impact.trim_end_matches('.')),
+        words: bug.names.join(" "),
+        link: format!("index.html#search={}", normalized(&bug.id)),
+        releases: releases.iter().filter(|release| bug.affects(**release)).map(ToString::to_string).collect(),
+        ..Bug::new(Group::History, &bug.id, &bug.title, &bug.protocol)
+    }));
+    for bug in &mut all {
+        if let Some(first) = bug.counterexamples.first() {
+            bug.link = format!("{}.html", first.slug);
+        }
+    }
+    if complete {
+        add_names(&mut all, registry);
+    }
     all
+}
+
+fn add_names(bugs: &mut [Bug<'_>], registry: &Registry) {
+    let mut names = IndexMap::<String, Vec<(String, usize)>>::new();
+    for known in Known::all() {
+        let mut own = vec![(known.name(), OWN_NAME), (known.cause_name(), OWN_NAME), (known.title().to_owned(), TITLE)];
+        let mut row = known.name();
+        match known {
+            Known::Finding(finding) => {
+                own.extend(finding.other_names().map(|name| (name.to_owned(), 1 + usize::from(finding.rank))));
+            }
+            Known::Fixed(bug) => own.extend(bug.names.iter().map(|name| (name.clone(), PAST_BUGS_ALIAS))),
+            Known::Limit(limit, _) => row = limit.finding().map_or(row, |finding| finding.name.to_owned()),
+        }
+        names.entry(row).or_default().extend(own);
+    }
+    for Design { harm, show, .. } in designs().overview.values().flatten() {
+        if let Some(bug) = bugs_named(show, registry).first() {
+            names.entry(bug.name()).or_default().push((harm.clone(), TITLE));
+        }
+    }
+    let proposed: Vec<_> =
+        Proposal::names().filter_map(|(name, ours)| Some((name, Proposal::named(ours)?.1))).collect();
+    for bug in bugs {
+        let mut own = names.get(bug.name).cloned().unwrap_or_default();
+        bug.words.extend(own.iter().flat_map(|(name, _)| [" ", name]));
+        own.push((bug.title.to_owned(), TITLE));
+        for one in &bug.counterexamples {
+            own.extend([&one.name, &one.slug, &one.title].map(|name| (name.clone(), TITLE)));
+            let designs = proposed.iter().filter(|(_, design)| design.configuration == one.configuration);
+            own.extend(designs.map(|(name, _)| ((*name).to_owned(), TITLE)));
+        }
+        bug.names = own.into_iter().map(|(name, rank)| (key(&name), rank)).collect();
+        bug.names.sort();
+        bug.names.dedup_by(|later, first| later.0 == first.0);
+    }
+}
+
+impl<'a> Bug<'a> {
+    fn new(group: Group, name: &'a str, title: &'a str, protocol: &'a str) -> Self {
+        let (impact, symptoms, same_cause_as, counts, words, names, link, page, releases, counterexamples) =
+            Default::default();
+        Self {
+            group,
+            name,
+            title,
+            protocol,
+            impact,
+            symptoms,
+            same_cause_as,
+            counts,
+            words,
+            names,
+            link,
+            page,
+            releases,
+            counterexamples,
+        }
+    }
 }

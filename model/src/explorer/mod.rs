@@ -3,14 +3,17 @@
 //! ```text
 //! browser --> server --> pages     the index and the step-by-step pages, which `gallery` also writes to files
 //!                    \-> proxy --> backend    a child process that runs Stateright's explorer for one configuration
+//!                              \-> search     a child process that runs `check`'s search for "Run to completion"
 //! ```
 
 pub(crate) mod address;
 pub(crate) mod backend;
 pub(crate) mod catalogue;
-pub(crate) mod http;
+mod http;
 mod index;
 pub(crate) mod manual;
+pub(crate) mod own;
 pub(crate) mod pages;
 pub(crate) mod proxy;
+pub(crate) mod search;
 pub(crate) mod server;

@@ -2,23 +2,27 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
+use fencepost_core::engine::story::Story;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::OWN_MODEL;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 use fencepost_fixtures::variants::KafkaRelease;
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 
-use super::catalogue::Counterexample;
+use super::catalogue::{Counterexample, Group};
+use super::own::PlainRun;
 use super::{index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Lab, Told};
+use crate::cause::{Diagnosis, Lab, Length, Mistake, Told};
 use crate::check::scope::{Standing, Unviolated};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
+use crate::render::steps::first_violations;
 use crate::route::{NamedBug, Violation, mistake_in, why_untraced};
 use crate::story::stories_of;
 
@@ -64,6 +68,7 @@ impl<'a> Pages<'a> {
             ("index.html", include_str!("web/index.html")),
             ("counterexample.html", include_str!("web/counterexample.html")),
             ("scenario.html", include_str!("web/scenario.html")),
+            ("missing.html", include_str!("web/missing.html")),
             ("steps.html", include_str!("web/steps.html")),
             ("states.html", include_str!("web/states.html")),
             ("pointer.html", include_str!("web/pointer.html")),
@@ -79,15 +84,35 @@ impl<'a> Pages<'a> {
     }
 
     /// `findings` are those that get a row. An index that is not `complete` lists each bug once, and has no filters.
-    pub(crate) fn index(&self, entries: &[Counterexample], findings: &[&'static Finding], complete: bool) -> String {
+    /// `question` is the title of the explorer at a server's root.
+    pub(crate) fn index(
+        &self,
+        (entries, plain): (&[Counterexample], &[PlainRun]),
+        findings: &[&'static Finding],
+        complete: bool,
+        question: Option<String>,
+    ) -> String {
         let releases: Vec<_> = index::releases().iter().map(ToString::to_string).collect();
-        let (mut overview, mut bugs) = (index::overview(entries, self.1), index::bugs(entries, findings));
+        let (mut overview, mut bugs) =
+            (index::overview(entries, self.1), index::bugs(entries, findings, complete, self.1));
         if !complete {
             index::list_once(&mut overview, &mut bugs);
         }
         let is_about_kafka = entries.iter().any(|entry| entry.subject.model() != OWN_MODEL);
-        let (entries, overview, bugs) = (Serde(entries), Serde(overview), Serde(bugs));
-        self.render("index.html", context! { entries, releases, overview, bugs, complete, is_about_kafka })
+        let (entries, plain, overview, bugs) = (Serde(entries), Serde(plain), Serde(overview), Serde(bugs));
+        let context = context! { entries, plain, releases, overview, bugs, complete, is_about_kafka, question };
+        self.render("index.html", context)
+    }
+
+    /// The page of an address that a server does not have. `nearest` are the slugs of similar pages.
+    pub(super) fn missing(
+        &self,
+        name: &str,
+        why: Option<String>,
+        nearest: Vec<String>,
+        question: Option<String>,
+    ) -> String {
+        self.render("missing.html", context! { name, why, nearest, question })
     }
 
     /// A finding's page of the manual. `written` are the findings that have one, and `entries` all counterexamples.
@@ -103,24 +128,11 @@ impl<'a> Pages<'a> {
         )
     }
 
-    /// The page of a path without a violation, with `notes` below its title. Returns `None` without a story.
-    pub(crate) fn scenario(
-        &self,
-        subject: &dyn Subject,
-        path: &Indices,
-        title: Option<&str>,
-        headings: &[(usize, String)],
-        notes: &[String],
-    ) -> Option<String> {
-        let sheet = subject.story(path)?.sheet("", None, &|_| false);
-        let context = context! {
-            sheet => Serde(sheet),
-            headings => Serde(headings),
-            title => title.map_or_else(|| format!("A scenario in {}", subject.name()), str::to_owned),
-            results => [&scenario::results(subject, path), notes].concat(),
-            command => format!("{}{path}", scenario::command(subject)),
-        };
-        Some(self.render("scenario.html", context))
+    /// Returns `None` if the path does not fit its model.
+    pub(crate) fn plain(&self, run: &PlainRun) -> Option<String> {
+        let sheet = Serde(run.subject.story(&run.path)?.sheet("", None, &|_| false));
+        let command = format!("{}{}", scenario::command(run.subject.as_ref()), run.path);
+        Some(self.render("scenario.html", context! { entry => Serde(run), sheet, command }))
     }
 
     pub(crate) fn counterexample(&self, entry: &Counterexample) -> Result<String, RenderError> {
@@ -132,15 +144,19 @@ impl<'a> Pages<'a> {
         let verdict = story.verdict(property).ok_or_else(unfit)?;
         let told = Told { subject: subject.as_ref(), path: &path, property, story: &story };
         let stored = || Lab::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
-        let mistake = mistake_in(self.1, told, entry.cause.clone().or_else(stored).as_ref());
+        let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
+        let mistake = mistake_in(self.1, told, cause.as_ref());
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,
+            harms => vec![context! { step => verdict.since, name => verdict.name }],
             sheet => Serde(story.sheet(property, fix.map(|fix| &fix.story), &|step| step == mistake.step)),
         }];
-        runs.extend(fix.map(
-            |fix| context! { is_fixed => true, sheet => Serde(fix.story.sheet(property, Some(&story), &|_| true)) },
-        ));
+        runs.extend(fix.map(|fix| {
+            let (sheet, harms) =
+                (fix.story.sheet(property, Some(&story), &|_| true), self.left(told, &mistake, cause.is_some()));
+            context! { is_fixed => true, harms, sheet => Serde(sheet) }
+        }));
         let fixed = fix.map(|fix| {
             let standing = |(subject, facts): &(Arc<dyn Subject>, _)| {
                 Unviolated::new(subject.as_ref(), *facts, false).standing(property)
@@ -174,4 +190,48 @@ impl<'a> Pages<'a> {
         };
         Ok(self.render("counterexample.html", context))
     }
+
+    /// The violations that the run with the fix has, each with the reason. Experiments name its cause if they have named
+    /// that of the counterexample.
+    fn left(&self, told: Told<'_>, mistake: &Mistake, names_causes: bool) -> Vec<Value> {
+        let Some(fix) = &mistake.fix else { return Vec::new() };
+        let cause_of = |id: &str| {
+            let name = fix.outcome.as_ref().map_or(told.subject.name(), |(subject, _)| subject.name());
+            let mut question = Question::parse(name).ok()?;
+            if fix.outcome.is_none() {
+                let base = Name { variant: "fixed", mutant: None, ..Name::of(&question.base) }.to_string();
+                question = Question { base, rules: Vec::new(), ..question };
+            }
+            let lab = Lab::quick(self.1);
+            Some(lab.diagnose(&lab.case(
+                question,
+                told.subject.find_property(id).ok()?,
+                &told.subject.script(told.path),
+            )?))
+        };
+        let mut all: Vec<_> = first_violations(&fix.story).into_keys().filter_map(|id| fix.story.verdict(id)).collect();
+        all.sort_by_key(|one| one.since);
+        let explained = all.into_iter().map(|one| {
+            let why =
+                why_left(one.id, one.name, told.property, told.story, names_causes.then(|| cause_of(one.id)).flatten());
+            let text = one.harm.as_ref().map(|harm| &harm.text);
+            context! { step => one.since, name => one.name, statement => one.statement, text, why }
+        });
+        explained.collect()
+    }
+}
+
+/// Why the run with a fix for `property` violates the property with this id and name. `story` is the run without the fix.
+fn why_left(id: &str, name: &str, property: &str, story: &Story, cause: Option<Diagnosis>) -> String {
+    let relation = match story.verdict(id) {
+        _ if id == property => format!("The change does not protect {name} on these steps."),
+        Some(own) => {
+            format!("The fix is for another property, and {name} also fails without it, at step {}.", own.since)
+        }
+        None => format!("The fix is for another property. Without it, these steps do not violate {name}."),
+    };
+    let cause = cause.and_then(|one| {
+        one.words(Length::Long).or_else(|| Some(format!("It does not happen {}", one.cause.repair()?)))
+    });
+    format!("{relation} {}.", cause.as_deref().unwrap_or("Its cause has no name").trim_end_matches('.'))
 }

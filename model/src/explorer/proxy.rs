@@ -1,22 +1,25 @@
 //! Corrects the responses of Stateright's explorer.
 //!
-//! Stateright reports only what its own search has found, and that search does not run unless the user starts it. So it
-//! would call a property safe in the very state that violates it. Here each state's properties are evaluated directly.
+//! Stateright reports only what its own search has found, and that search knows neither limits nor shortest paths. So it
+//! never runs. Each state's properties are evaluated directly, and the status comes from [`super::search`].
 //!
-//! It also calls a property safe that was switched off or never exercised. Such an entry gets the kind `Undecided` and a
-//! fourth item with its result in words, which the edited script shows.
+//! Stateright also calls a property safe that was switched off or never exercised. Such an entry gets the kind
+//! `Undecided`. An entry can have a fourth item with its result in words, which `web/served.js` shows.
 
 use std::sync::Arc;
 
 use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::story::Story;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::{Property, Subject};
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
 
-use crate::check::scope::{Standing, Unviolated};
+use super::search::{Found, doubt};
+use crate::cause::harm_rank;
+use crate::check::scope::Unviolated;
 use crate::render::scenario;
+use crate::render::steps::first_violations;
 
 /// A configuration, opened at a path.
 pub(crate) struct View {
@@ -24,34 +27,33 @@ pub(crate) struct View {
     pub(crate) path: Indices,
     /// The id of the property that the pictures explain.
     pub(crate) property: Option<String>,
-    /// The title of the bug that the path shows.
+    /// The title of the user's question, or of the bug that the path shows.
     pub(crate) title: Option<String>,
 }
 
 /// Changes to Stateright's files: a route, a text and its replacement.
-const EDITS: [(&str, &str, &str); 9] = [
-    // Relative URLs let several explorers share one port.
-    ("app.js", "fetch(`/.", "fetch(`."),
-    ("app.js", "fetch('/.", "fetch('."),
+const EDITS: [(&str, &str, &str); 15] = [
+    // Our script checks the address and the server before the page shows anything. Its URLs are relative, so that several
+    // explorers can share one port.
+    ("app.js", "fetch(`/.", "request(`."),
+    ("app.js", "window.onhashchange();", ""),
+    ("app.js", "refreshStatus();", ""),
     ("app.js", "' Safety holds: '", "' Holds in this state: '"),
-    (
-        "app.js",
-        "let expectation = p[0];",
-        "if (p[3]) return {expectation: 'Always', name: p[1], discoveryPath: null, icon: '\u{2796}', summary: p[3] + ': '};
-         let expectation = p[0];",
-    ),
-    // Until the user starts a search, Stateright has counted only the initial state.
-    (
-        "app.js",
-        "status.recentPath = recent_path;",
-        "status.recentPath = recent_path;
-         if (!done && recent_path === 'no search is running')
-             status.stateCount = status.uniqueStateCount = status.maxDepth = 'not counted yet';",
-    ),
+    ("", "onclick=\"runToCompletion()\"", "id=\"run\" data-bind=\"disable: status().isRunning\""),
+    ("", "</button>", "</button> <button id=\"stop\" data-bind=\"visible: status().isRunning\">Stop</button>"),
+    ("", "attr: {title: 'Recent path: ' + recentPath}", "attr: {id: 'progress'}"),
+    ("", "data: status().properties,", "data: status().properties.filter((one) => one.discoveryPath),"),
+    ("", "<!-- ko if: showCurrent", concat!(include_str!("web/others.html"), "<!-- ko if: showCurrent")),
+    ("", "$data.icons + ' '", "violations($data)"),
     // Number the explorer's list from -1, because its first two entries are not steps.
     ("", "<ol class", "<ol start=\"-1\" class"),
     ("", "<h1><a href=\"/\">", "<h1><a href=\"./\">"),
     ("", "<a href=\"https://docs.rs", "<a href=\"/index.html\">All counterexamples</a> <a href=\"https://docs.rs"),
+    (
+        "",
+        "<section class=\"main-flex-right\">",
+        concat!("<section class=\"main-flex-right\">", include_str!("web/command.html")),
+    ),
     (
         "",
         "</head>",
@@ -59,75 +61,59 @@ const EDITS: [(&str, &str, &str); 9] = [
     ),
 ];
 
-/// The command that saves the current path goes after this tag of Stateright's page.
-const STATE_PANE: &str = "<section class=\"main-flex-right\">";
-
 impl View {
-    /// Corrects the response for a route, which is given without its leading slash.
-    pub(super) fn correct(&self, route: &str, mut body: String) -> serde_json::Result<String> {
-        if route == ".status" {
-            return Ok(self.status(serde_json::from_str(&body)?).to_string());
-        }
-        if let Some(parent) = route.strip_prefix(".states") {
-            let mut states: Vec<Value> = serde_json::from_str(&body)?;
-            let choices = parent.trim_matches('/').parse().ok();
-            let choices =
-                choices.and_then(|path| scenario::next_actions(self.subject.as_ref(), &path).ok()).unwrap_or_default();
-            for state in &mut states {
-                if let Some((_, words)) = choices.iter().find(|(index, _)| state["actionIndex"] == *index) {
-                    state["action"] = words.as_str().into();
-                }
-                let path = format!("{}/{}", parent.trim_end_matches('/'), state["actionIndex"]);
-                if let Ok(path) = path.trim_start_matches('/').parse() {
-                    self.state(&path, state);
-                }
-            }
-            return serde_json::to_string(&states);
-        }
-        if route.is_empty() {
-            let command = HtmlEscape(&scenario::command(self.subject.as_ref())).to_string();
-            let note = include_str!("web/command.html").replace("{command}", &command);
-            body = body.replace(STATE_PANE, &format!("{STATE_PANE}{note}"));
-        }
-        Ok(EDITS.iter().filter(|(file, ..)| *file == route).fold(body, |body, (_, from, to)| body.replace(from, to)))
+    pub(super) fn heading(&self) -> String {
+        self.title.iter().map(String::as_str).chain([self.subject.name()]).collect::<Vec<_>>().join(": ")
     }
 
-    /// Lists the known counterexamples. The other properties appear once a complete search has decided them.
-    fn status(&self, mut status: Value) -> Value {
-        let story = self.subject.story(&self.path);
-        let violations = || story.iter().flat_map(|story| &story.frames).flat_map(|frame| &frame.violations);
-        let examples = status["properties"].as_array().into_iter().flatten().skip(self.subject.properties().len());
-        let applied = examples.enumerate().map(|(bit, example)| u64::from(!example[2].is_null()) << bit).sum();
-        let rest = Unviolated::new(self.subject.as_ref(), Facts { failed: 0, applied }, false);
-        let mut properties = Vec::new();
+    /// Edits one of Stateright's files. Its route is given without the leading slash.
+    pub(super) fn file(&self, route: &str, body: String) -> String {
+        let edits = EDITS.iter().filter(|(file, ..)| *file == route);
+        let body = edits.fold(body, |body, (_, from, to)| body.replace(from, to));
+        body.replace("{command}", &HtmlEscape(&scenario::command(self.subject.as_ref())).to_string())
+    }
+
+    /// Corrects Stateright's list of the states that follow a path. The initial state follows the empty one.
+    pub(super) fn states(&self, parent: &Indices, mut states: Vec<Value>) -> Value {
+        let choices = scenario::next_actions(self.subject.as_ref(), parent).unwrap_or_default();
+        for (index, state) in states.iter_mut().enumerate() {
+            if let Some((_, words)) = choices.get(index) {
+                state["action"] = words.as_str().into();
+            }
+            self.state(&Indices([&parent.0[..], &[index]].concat()), state);
+        }
+        states.into()
+    }
+
+    /// Lists the known counterexamples, the most harmful first. The other properties follow once a search has decided them.
+    pub(super) fn status(&self, found: &Found) -> Value {
+        let opened = self.subject.story(&self.path).as_ref().map(first_violations).unwrap_or_default();
+        let (mut violated, mut others) = (Vec::new(), Vec::new());
         for (index, property) in self.subject.properties().iter().enumerate() {
-            let found = match violations().find(|violation| violation.id == property.id) {
-                Some(violation) => Indices(self.path.0[..=violation.since].to_vec()).to_string().into(),
-                None => status["properties"][index][2].take(),
-            };
-            if !found.is_null() || status["done"] == true {
-                properties.push(self.entry(property.id, &found, Some(&rest), ""));
+            let own = opened.get(property.id).map(|step| Indices(self.path.0[..=*step].to_vec()));
+            let searched = found.violations.get(&index).map(|(path, is_shortest)| {
+                (path.clone(), if *is_shortest { "the shortest" } else { "from a random walk" })
+            });
+            let paths = searched.into_iter().chain(own.map(|path| (path, "on the opened path")));
+            let title = self.subject.property_title(property.id);
+            if let Some((path, source)) = paths.min_by_key(|(path, _)| path.steps()) {
+                let words = format!("\u{26a0}\u{fe0f} Counterexample found at step {} ({source})", path.steps());
+                violated.push((property.id, json!(["Always", title, path.to_string(), words])));
+            } else {
+                others.extend(found.standing(property.id).map(|doubt| unviolated(&title, doubt)));
             }
         }
-        status["properties"] = properties.into();
-        let title = self.title.iter().map(String::as_str).chain([self.subject.name()]);
-        status["model"] = title.collect::<Vec<_>>().join(": ").into();
-        if status["recent_path"].is_null() {
-            status["recent_path"] = "no search is running".into();
-        }
-        status
-    }
-
-    /// A property as Stateright's page expects it. `found` is the path of its counterexample, or null.
-    fn entry(&self, id: &str, found: &Value, rest: Option<&Unviolated>, place: &str) -> Value {
-        let title = self.subject.property_title(id);
-        let standing = if found.is_null() { rest.map(|rest| rest.standing(id)) } else { None };
-        let words = match standing {
-            None | Some(Standing::Holds) => return json!(["Always", title, found]),
-            Some(standing @ Standing::NotExercised) => format!("{standing}{place}"),
-            Some(standing) => standing.to_string(),
-        };
-        json!(["Undecided", title, null, words[..1].to_uppercase() + &words[1..]])
+        violated.sort_by_key(|(id, _)| harm_rank(self.subject.model(), id));
+        json!({
+            "model": self.heading(),
+            "done": found.is_complete(),
+            "running": found.is_running(),
+            "state_count": found.progress.generated,
+            "unique_state_count": found.progress.unique,
+            "max_depth": found.progress.depth,
+            "recent_path": found.words(),
+            "properties": violated.into_iter().map(|(_, entry)| entry).chain(others).collect::<Vec<_>>(),
+        })
     }
 
     /// Corrects the property results of one state. Stateright's page shows a violation in a state only if the
@@ -142,19 +128,24 @@ impl View {
         );
         let mut properties = self.subject.properties();
         properties.sort_by_key(|property| !violated.contains(property));
-        let facts =
-            story.is_some().then(|| Facts { failed: 0, ..self.subject.facts_after(&self.subject.script(path)) });
-        let rest = facts.map(|facts| Unviolated::new(self.subject.as_ref(), facts, false));
-        state["properties"] = properties
-            .iter()
-            .map(|property| {
-                let found = violated.contains(property).then(|| path.to_string());
-                self.entry(property.id, &found.into(), rest.as_ref(), " in this state")
-            })
-            .collect();
+        let facts = Facts { failed: 0, ..self.subject.facts_after(&self.subject.script(path)) };
+        let rest = Unviolated::new(self.subject.as_ref(), facts, false);
+        let entry = |property: &Property| {
+            let title = self.subject.property_title(property.id);
+            if violated.contains(property) {
+                return json!(["Always", title, path.to_string()]);
+            }
+            unviolated(&title, doubt(&rest.standing(property.id), " in this state").as_deref())
+        };
+        state["properties"] = properties.iter().map(entry).collect();
         // The child process that drew this state knows neither the selected property nor earlier violations.
         if let Some(story) = story.filter(|story| story.has_pictures() && !violated.is_empty()) {
             state["svg"] = story.svg(self.property.as_deref()).into();
         }
     }
+}
+
+/// A property without a counterexample, as Stateright's page expects it.
+fn unviolated(title: &str, doubt: Option<&str>) -> Value {
+    doubt.map_or_else(|| json!(["Always", title, null]), |words| json!(["Undecided", title, null, words]))
 }

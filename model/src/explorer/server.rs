@@ -1,127 +1,291 @@
-//! The HTTP server of `explore`.
+//! The routes of `explore`.
 //!
 //! | route | response |
 //! |---|---|
 //! | `/index.html` | the index |
-//! | `/SLUG.html` | a counterexample, step by step |
-//! | `/steps.html` | the steps on the command line, if they violate nothing |
+//! | `/SLUG.html` | a run, step by step |
 //! | `/finding-NAME.html` | a finding's page of the manual |
-//! | `/explore/SLUG` | a redirect to its last state in Stateright's explorer |
-//! | `/explore/SLUG--story` | the same for the path on the page, if that is not the shortest one |
-//! | `/explore/SLUG/...` | Stateright's routes for its configuration |
-//! | `/...` | Stateright's routes for the configuration on the command line; without one, `/` is the index |
+//! | `/explore/SLUG/...` | Stateright's routes for its configuration, and `.stop`; the page opens at the run's last state |
+//! | `/explore/SLUG--story/...` | the same for the path on the page, if that is not the shortest one |
+//! | `/...` | the same for the configuration on the command line; without one, `/` is the index |
+//!
+//! In place of a slug, any name or title of a bug redirects to that slug.
+//!
+//! Each page gets a tag for its contents, which its script sends back in `If-Match`. After a restart with another
+//! question, the response is 412, so that a tab never mixes two models.
 
+use std::collections::HashMap;
+use std::error::Error;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::io;
+use std::net::TcpListener;
+use std::rc::Rc;
+use std::time::SystemTime;
 
-use fencepost_core::registry::Registry;
+use fencepost_core::engine::path::{Indices, PathError};
+use fencepost_core::registry::{Registry, RenderError, UnknownName};
+use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
+use tiny_http::{Method, Request};
 
 use super::backend::Backends;
 use super::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
-use super::http::Server;
-use super::manual;
-use super::pages::{ASSETS, Mode, Pages};
+use super::http::{self, Reply, header};
+use super::own::{OwnPages, PlainRun};
+use super::pages::{Mode, Pages};
 use super::proxy::View;
-use crate::route::Violation;
+use super::search::{LimitFlags, Search};
+use super::{index, manual};
+use crate::bugs::Known;
+use crate::render::unmodelled::{mentions, without_steps};
+use crate::route::{NamedBug, Violation, bugs_named};
 
-enum Response {
-    Content(String),
-    Redirect(String),
-    NotFound,
-}
-
-/// The slug of [`Own::Steps`].
-pub(crate) const STEPS: &str = "steps";
-
-/// The pages for the command line's arguments.
-pub(crate) enum Own {
-    /// They precede the stored ones.
-    Counterexamples(Vec<Counterexample>),
-    /// The page of steps that violate nothing.
-    Steps(String),
-}
-
-/// Serves until the process ends. `root` is the explorer at `/`.
-pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, own: Own, memory_mb: u64) {
-    let (own, steps) = match own {
-        Own::Counterexamples(all) => (all, None),
-        Own::Steps(page) => (Vec::new(), Some(page)),
-    };
+/// Serves until the process ends. `root` is the explorer at `/`, and `limits` apply to each search that a page starts.
+pub(crate) fn serve(
+    (listener, address): (TcpListener, &str),
+    registry: &Registry,
+    root: Option<View>,
+    own: OwnPages,
+    limits: LimitFlags,
+) -> io::Result<()> {
+    let entries: Vec<_> = own.counterexamples.into_iter().chain(counterexamples(registry)).collect();
     let mut site = Site {
-        entries: own.into_iter().chain(counterexamples(registry)).collect(),
+        listed: entries.len(),
+        entries,
+        plain: own.plain,
         pages: Pages::new(Mode::Served, registry),
-        backends: Backends::new(memory_mb),
+        rendered: HashMap::new(),
+        root: root.map(Rc::new),
+        views: HashMap::new(),
+        backends: Backends::default(),
+        searches: HashMap::new(),
+        built: std::env::current_exe().and_then(|program| program.metadata()?.modified()).ok(),
+        limits,
         registry,
-        root,
-        steps,
     };
-    for request in &server.0 {
-        let route = request.url.split('?').next().unwrap_or_default().trim_start_matches('/');
-        let content = |kind| format!("Content-Type: {kind}; charset=utf-8");
-        let (status, header, body) = match site.respond(&request.method, route) {
-            Ok(Response::Content(body)) => ("200 OK", content(content_type(route)), body),
-            Ok(Response::Redirect(url)) => ("302 Found", format!("Location: {url}"), String::new()),
-            Ok(Response::NotFound) => {
-                ("404 Not Found", content("text/plain"), "Not found. The index is at /index.html.\n".to_owned())
-            }
-            Err(error) => ("500 Internal Server Error", content("text/plain"), format!("{error}\n")),
-        };
-        request.respond(status, &header, &body);
-    }
-}
-
-fn content_type(route: &str) -> &'static str {
-    match route.rsplit('.').next() {
-        Some("css") => "text/css",
-        Some("js") => "text/javascript",
-        Some(end) if end == "status" || end.starts_with("states") => "application/json",
-        _ => "text/html",
-    }
+    let mut reply =
+        |request: &Request| site.reply(request).unwrap_or_else(|error| Reply::text(500, format!("{error}\n")));
+    http::serve(listener, address, &mut reply)
 }
 
 struct Site<'a> {
+    /// The index has the first `listed` of them. The others are known limits that an address has named.
     entries: Vec<Counterexample>,
+    listed: usize,
+    plain: Vec<PlainRun>,
     pages: Pages<'a>,
+    /// The pages that were requested, by their routes. An open page asks for its own every few seconds.
+    rendered: HashMap<String, Rc<str>>,
+    root: Option<Rc<View>>,
+    /// The explorers that were requested, by their slugs.
+    views: HashMap<String, Rc<View>>,
     backends: Backends,
+    /// The latest search of each configuration.
+    searches: HashMap<String, Search>,
+    limits: LimitFlags,
+    /// When the program was built. In another build, the same configuration can have other steps.
+    built: Option<SystemTime>,
     registry: &'a Registry,
-    root: Option<View>,
-    steps: Option<String>,
+}
+
+/// What a route names.
+enum Resource<'r> {
+    Page(Rc<str>),
+    /// An explorer, and one of its routes.
+    Explorer(Rc<View>, &'r str),
+    /// Another route has it.
+    Moved(String),
+    /// A name that is no slug, and the route of its explorer if that is wanted.
+    Name(&'r str, Option<&'r str>),
+}
+
+fn is_explorers(route: &str) -> bool {
+    ["", "app.css", "app.js", "knockout-3.5.0.js", ".status", ".states", ".runtocompletion", ".stop"].contains(&route)
+        || route.starts_with(".states/")
+}
+
+/// A browser keeps the address's step, because `location` has none.
+fn moved(location: &str) -> Reply {
+    Reply {
+        status: 302,
+        header: ("Location", utf8_percent_encode(location, CONTROLS).to_string()),
+        body: String::new(),
+    }
+}
+
+fn tag_of(contents: impl Hash) -> String {
+    format!("\"{:x}\"", BuildHasherDefault::<DefaultHasher>::default().hash_one(contents))
+}
+
+/// Adds the script that watches the server. In an explorer, `start` is the path to open if the address names none.
+fn watched(page: &str, tag: &str, start: &Indices) -> Reply {
+    let script =
+        format!("<script data-tag='{tag}' data-start='{start}'>{}</script></body>", include_str!("web/served.js"));
+    Reply::new(200, "text/html", page.replace("</body>", &script))
 }
 
 impl Site<'_> {
-    fn respond(&mut self, method: &str, route: &str) -> io::Result<Response> {
-        let entry = |slug: &str| self.entries.iter().find(|entry| entry.slug == slug);
-        let mut forward = |view: &View, route: &str| match self.backends.request(&view.subject, method, route)? {
-            Some(body) => Ok(Response::Content(view.correct(route, body)?)),
-            None => Ok(Response::NotFound),
+    fn reply(&mut self, request: &Request) -> Result<Reply, Box<dyn Error>> {
+        let route = percent_decode_str(request.url().split('?').next().unwrap_or_default()).decode_utf8_lossy();
+        let resource = self.find(route.trim_start_matches('/'))?;
+        let tag = match &resource {
+            Resource::Page(text) => tag_of(text),
+            Resource::Explorer(view, _) => tag_of((self.built, view.heading(), &view.path)),
+            Resource::Moved(_) | Resource::Name(..) => String::new(),
         };
-        if route == "index.html" || route.is_empty() && self.root.is_none() {
-            return Ok(Response::Content(self.pages.index(&self.entries, &listed_findings(&self.entries, true), true)));
+        if header(request, "If-Match").is_some_and(|expected| expected != tag) {
+            return Ok(Reply::text(412, "The server was restarted with another question.\n"));
         }
-        if let Some((_, text)) = ASSETS.into_iter().find(|(name, _)| *name == route) {
-            return Ok(Response::Content(text.to_owned()));
+        match resource {
+            Resource::Page(text) => Ok(watched(&text, &tag, &Indices::default())),
+            Resource::Explorer(view, route) => self.explore(&view, request.method(), route, &tag),
+            Resource::Moved(location) => Ok(moved(&location)),
+            Resource::Name(name, route) => Ok(self.redirect(name, route)),
         }
-        if let Some(page) = self.steps.as_ref().filter(|_| route.strip_suffix(".html") == Some(STEPS)) {
-            return Ok(Response::Content(page.clone()));
+    }
+
+    fn find<'r>(&mut self, route: &'r str) -> Result<Resource<'r>, RenderError> {
+        if let Some(root) = self.root.clone().filter(|_| is_explorers(route)) {
+            return Ok(Resource::Explorer(root, route));
         }
-        if let Some(entry) = route.strip_suffix(".html").and_then(entry) {
-            return self.pages.counterexample(entry).map(Response::Content).map_err(io::Error::other);
+        if let Some(rest) = route.strip_prefix("explore/") {
+            let Some((slug, inner)) = rest.split_once('/').filter(|(_, inner)| is_explorers(inner)) else {
+                // Stateright's page needs the last slash.
+                return Ok(match self.view(rest)? {
+                    Some(_) => Resource::Moved(format!("/{route}/")),
+                    None => Resource::Name(rest, Some("")),
+                });
+            };
+            return Ok(self
+                .view(slug)?
+                .map_or(Resource::Name(slug, Some(inner)), |view| Resource::Explorer(view, inner)));
         }
-        if route.starts_with("finding-") {
-            let findings = linked_findings(&self.entries, &listed_findings(&self.entries, true));
-            if let Some(finding) = findings.iter().find(|finding| manual::file(finding) == route) {
-                return Ok(Response::Content(self.pages.finding(finding, &findings, &self.entries)));
+        let file = if route.is_empty() { "index.html" } else { route };
+        if !self.rendered.contains_key(file) {
+            let Some(text) = self.render(file)? else { return Ok(Resource::Name(route, None)) };
+            self.rendered.insert(file.to_owned(), text.into());
+        }
+        Ok(Resource::Page(Rc::clone(&self.rendered[file])))
+    }
+
+    /// The counterexample with this slug. A known limit gets one when it is first named.
+    fn entry(&mut self, slug: &str) -> Option<usize> {
+        self.entries.iter().position(|entry| entry.slug == slug).or_else(|| {
+            self.entries.push(self.bug_named(slug).filter(|entry| entry.slug == slug)?);
+            Some(self.entries.len() - 1)
+        })
+    }
+
+    /// The counterexample of the bug that a name means in the commands.
+    fn bug_named(&self, name: &str) -> Option<Counterexample> {
+        Counterexample::named(&NamedBug::of(*bugs_named(name, self.registry).first()?)?, self.registry)
+    }
+
+    fn render(&mut self, file: &str) -> Result<Option<String>, RenderError> {
+        let Some(slug) = file.strip_suffix(".html") else { return Ok(None) };
+        if let Some(entry) = self.entry(slug) {
+            return self.pages.counterexample(&self.entries[entry]).map(Some);
+        }
+        if let Some(run) = self.plain.iter().find(|run| run.slug == slug) {
+            return Ok(self.pages.plain(run));
+        }
+        let entries = &self.entries[..self.listed];
+        let listed = listed_findings(entries, true);
+        if slug == "index" {
+            let question = self.root.as_deref().map(View::heading);
+            return Ok(Some(self.pages.index((entries, &self.plain), &listed, true, question)));
+        }
+        let findings = linked_findings(entries, &listed);
+        let finding = findings.iter().find(|finding| manual::file(finding) == file);
+        Ok(finding.map(|finding| self.pages.finding(finding, &findings, entries)))
+    }
+
+    fn view(&mut self, slug: &str) -> Result<Option<Rc<View>>, RenderError> {
+        if let Some(view) = self.views.get(slug) {
+            return Ok(Some(Rc::clone(view)));
+        }
+        let view = if let Some(PlainRun { subject, path, title, .. }) = self.plain.iter().find(|run| run.slug == slug) {
+            View { subject: subject.clone(), path: path.clone(), property: None, title: Some(title.clone()) }
+        } else {
+            let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
+                return Ok(None);
+            };
+            let entry = &self.entries[at];
+            let Violation { subject, path, property } =
+                if slug == entry.slug { entry.shortest()? } else { entry.shown(self.registry)? };
+            View { subject, path, property: Some(property.to_owned()), title: Some(entry.title.clone()) }
+        };
+        Ok(Some(Rc::clone(self.views.entry(slug.to_owned()).or_insert(Rc::new(view)))))
+    }
+
+    /// Leads from any name to its page, or to a route of its explorer.
+    fn redirect(&self, route: &str, in_explorer: Option<&str>) -> Reply {
+        let name = route.trim_end_matches('/').trim_end_matches(".html");
+        let Some(link) = self.link_named(name) else {
+            let why = bugs_named(name, self.registry).first().map(|bug| without_steps(*bug));
+            let why = why.or_else(|| mentions(name, self.registry));
+            let nearest = UnknownName::new("page", name, self.entries.iter().map(|entry| entry.slug.clone())).nearest;
+            let page = self.pages.missing(name, why, nearest, self.root.as_deref().map(View::heading));
+            return Reply::new(404, "text/html", page);
+        };
+        // A bug that no model shows has no explorer, so its name leads to its description.
+        moved(&match link.strip_suffix(".html").filter(|_| !link.starts_with("finding-")).zip(in_explorer) {
+            Some((slug, inner)) => format!("/explore/{slug}/{inner}"),
+            None => format!("/{link}"),
+        })
+    }
+
+    /// The page that a slug, a name or a title leads to.
+    fn link_named(&self, name: &str) -> Option<String> {
+        let entries = &self.entries[..self.listed];
+        let own = || entries.iter().find(|entry| entry.slug == name).map(|entry| entry.slug.clone());
+        let plain = || self.plain.iter().find(|run| run.slug == name || index::key(&run.title) == index::key(name));
+        let slug = own().or_else(|| Some(self.bug_named(name)?.slug)).or_else(|| Some(plain()?.slug.clone()));
+        let finding = || match bugs_named(name.trim_start_matches("finding-"), self.registry)[..] {
+            [Known::Finding(finding), ..] => Some(manual::link(finding)),
+            _ => None,
+        };
+        let rows = || index::bugs(entries, &listed_findings(entries, true), true, self.registry);
+        slug.map(|slug| format!("{slug}.html")).or_else(finding).or_else(|| index::link_named(name, &rows()))
+    }
+
+    fn explore(&mut self, view: &View, method: &Method, route: &str, tag: &str) -> Result<Reply, Box<dyn Error>> {
+        let configuration = view.subject.name();
+        let search = self.searches.entry(configuration.to_owned()).or_default();
+        if (*method == Method::Post) != matches!(route, ".runtocompletion" | ".stop") {
+            return Ok(Reply::text(405, "Only .runtocompletion and .stop take POST, and they take nothing else.\n"));
+        }
+        if let Some(parent) = route.strip_prefix(".states") {
+            let parent = match path_in(view, parent.trim_matches('/')) {
+                Ok(path) => path,
+                Err(error) => return Ok(Reply::text(404, error.to_string())),
+            };
+            let states = serde_json::from_str(&self.backends.get(configuration, &format!(".states/{parent}"))?)?;
+            return Ok(Reply::new(200, "application/json", view.states(&parent, states).to_string()));
+        }
+        match route {
+            ".status" => {}
+            ".stop" => search.found().stop(),
+            ".runtocompletion" if search.found().is_running() || search.found().is_complete() => {}
+            ".runtocompletion" => *search = Search::start(configuration, &self.limits)?,
+            file => {
+                let body = view.file(file, self.backends.get(configuration, file)?);
+                return Ok(match file {
+                    "" => watched(&body, tag, &view.path),
+                    "app.css" => Reply::new(200, "text/css", body),
+                    _ => Reply::new(200, "text/javascript", body),
+                });
             }
         }
-        let mut parts = route.splitn(3, '/');
-        if let (Some("explore"), Some(slug)) = (parts.next(), parts.next())
-            && let Some(entry) = entry(slug).or_else(|| entry(slug.strip_suffix("--story")?))
-        {
-            let run = if slug == entry.slug { entry.shortest() } else { entry.shown(self.registry) };
-            let Violation { subject, path, property } = run.map_err(io::Error::other)?;
-            let Some(inner) = parts.next() else { return Ok(Response::Redirect(format!("/{route}/#/steps/{path}"))) };
-            let (property, title) = (Some(property.to_owned()), Some(entry.title.clone()));
-            return forward(&View { subject, path, property, title }, inner);
-        }
-        self.root.as_ref().map_or(Ok(Response::NotFound), |root| forward(root, route))
+        let status = view.status(&search.found());
+        Ok(Reply::new(200, "application/json", status.to_string()))
     }
+}
+
+/// Parses a path, and checks that it exists in the view's model. The empty path precedes the initial state.
+fn path_in(view: &View, text: &str) -> Result<Indices, PathError> {
+    if text.is_empty() {
+        return Ok(Indices::default());
+    }
+    let path = text.parse()?;
+    view.subject.violated(&path).map(|_| path)
 }

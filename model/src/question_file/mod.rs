@@ -132,6 +132,10 @@ impl ConfigFile {
         Ok(question)
     }
 
+    pub(crate) fn title(&self) -> Option<String> {
+        self.title.as_deref().map(|title| printable(title.trim())).filter(|title| !title.is_empty())
+    }
+
     /// The question that `configuration` names.
     fn named(&self, registry: &Registry) -> Result<Question, QuestionError> {
         let mut question = question_named(&self.configuration, registry)?;
@@ -166,7 +170,7 @@ impl ConfigFile {
         };
         let timing = timing.or(self.timing).unwrap_or_default();
         let (mut story, custom) = Storyline::new(steps, question, timing, registry)?;
-        story.title = self.title.as_deref().map(|title| printable(title.trim()));
+        story.title = self.title();
         let impossible = self.expect.iter().flat_map(|entries| &entries.pairs).find(|(key, _)| key == "impossible");
         story.impossible = impossible.and_then(|(_, step)| step.parse().ok());
         Ok((Some(story), custom))

@@ -65,7 +65,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
             "set": {"description": "Changed bounds"},
             "rules": {"description": "Changed rules"},
             "expect": {"description": "Expected verdicts, and the number of states"},
-            "title": {"type": "string", "description": "What a story is about"},
+            "title": {"type": "string", "description": "What the question is about; its pages have this title"},
             "steps": {"description": "The events of a story, in their order"},
             "timing": {"enum": ["rest", "any"], "description": "If the system settles before each step of the story"},
             "unconditional": {"type": "boolean", "description": "Drop the conditions of the properties"},

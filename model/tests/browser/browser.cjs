@@ -20,7 +20,7 @@ async function explore(t, ...args) {
   fs.mkdirSync(`${cwd}/ui`);
   fs.writeFileSync(`${cwd}/ui/app.js`, "throw new Error('served from the working directory')");
   const env = { ...process.env, BROWSER: "echo" };
-  const server = spawn(process.env.FENCEPOST_MODEL, ["explore", ...args, "--address", "127.0.0.1:0"], { cwd, env });
+  const server = spawn(process.env.FENCEPOST_MODEL, ["explore", ...args, ...(args.includes("--address") ? [] : ["--address", "127.0.0.1:0"])], { cwd, env });
   server.stderr.pipe(process.stderr);
   t.after(() => {
     server.kill();
@@ -35,20 +35,31 @@ async function explore(t, ...args) {
   return { server, nextUrl, url: await nextUrl() };
 }
 
-/** Runs `use` on a page. Fails on a console error, or on a request outside the directory of `url`. */
-async function withPage(url, use) {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+/**
+ * Runs `use` on a page. Fails on a console error, or on a request outside the directory of `url`. With `failedRequests`,
+ * only a script's error counts. The other options are those of Playwright's page.
+ */
+async function withPage(url, use, { failedRequests = false, ...options } = {}) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, ...options });
   page.setDefaultTimeout(120_000);
   const problems = [];
-  page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+  page.on("console", (message) => message.type() === "error" && !failedRequests && problems.push(message.text()));
   page.on("pageerror", (error) => problems.push(error.message));
-  page.on("request", (request) => request.url().startsWith(new URL(".", url).href) || problems.push(request.url()));
+  page.on("request", (request) => failedRequests || request.url().startsWith(new URL(".", url).href) || problems.push(request.url()));
   await page.goto(url);
   await use(page);
   assert.deepEqual(problems, []);
   await page.close();
 }
 
+/** Writes question files into a new folder, and returns its path. */
+function questions(t, files) {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/fencepost-`);
+  t.after(() => fs.rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) fs.writeFileSync(`${folder}/${name}`, text);
+  return folder;
+}
+
 const screenshot = (page, name) => page.screenshot({ path: `target/screenshots/${name}.png` });
 
-module.exports = { explore, screenshot, withPage };
+module.exports = { explore, questions, screenshot, withPage };

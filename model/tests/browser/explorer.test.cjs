@@ -83,6 +83,7 @@ for (const name of [...STARTERS, "KIP-279"]) {
     await withPage(inExplorer((await explore(t, name)).url), async (page) => {
       const choices = page.locator("h2:text('Next Action') + ul a");
       const isAt = (path) => page.locator("#command", { hasText: new RegExp(`--path ${path}$`) }).waitFor();
+      await page.waitForURL(/#\/steps\/0/);
       let path = new URL(page.url()).hash.replace("#/steps/", "");
       for (let click = 0; click < 6; click++) {
         await isAt(path);
@@ -130,6 +131,7 @@ test("a configuration is served at the root, and a complete search decides the o
   await withPage(url, async (page) => {
     await page.locator("svg .offending").first().waitFor();
     await page.getByText("Run to completion").click();
+    await page.click("#others summary");
     await page.locator("nav li", { hasText: /Safety holds.*P7d/s }).waitFor();
   });
 });
@@ -139,6 +141,7 @@ test("a property that was switched off or not exercised is never said to hold", 
   await withPage((await explore(t, unclean)).url, async (page) => {
     await page.locator("nav li", { hasText: /States:\s+not counted yet/ }).first().waitFor();
     await page.getByText("Run to completion").click();
+    await page.click("#others summary");
     await page.locator("nav li", { hasText: /not checked after an unclean election.*no-acked-record-lost/s }).waitFor();
     await page.locator("nav li", { hasText: /Not exercised.*replicas-catch-up/s }).waitFor();
     await page.locator("nav li", { hasText: /Safety holds.*one-leader-per-epoch/s }).waitFor();

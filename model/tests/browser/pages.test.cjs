@@ -175,6 +175,145 @@ test("a page opens its own steps in Stateright's explorer", async (t) => {
   });
 });
 
+test("the index puts the bug with a typed name or title first", async () => {
+  await withPage(`${GALLERY}index.html#search=kip279`, async (page) => {
+    const first = () => page.locator("tbody tr:visible a").first();
+    assert.equal(await first().getAttribute("href"), "kafka-6361.html");
+    const titles = await page.locator(".overview a").evaluateAll((all) => all.map((link) => [link.textContent, link.getAttribute("href")]));
+    assert.equal(titles.length, 10);
+    const names = [["KIP-320", "kip-320.html"], ["Kafka 6361", "kafka-6361.html"], ["ZOMBIE_commit", "late-commit-after-second-revocation.html"]];
+    for (const [name, file] of [...titles, ...names]) {
+      await page.fill("[name=search]", name);
+      assert.equal(await first().getAttribute("href"), file, name);
+      assert((await first().boundingBox()).y < 400, name);
+    }
+    await page.fill("[name=search]", "KIP-320");
+    await screenshot(page, "index-search");
+    await page.reload();
+    assert.equal(await first().getAttribute("href"), "kip-320.html");
+    await page.fill("[name=search]", "two quick elections diverge");
+    assert.equal(await page.locator('tbody tr:visible a[href="kafka-6361.html"]').count(), 2);
+    await page.fill("[name=search]", "");
+    await page.setViewportSize({ width: 390, height: 800 });
+    assert.equal(await page.locator(".overview .heads:visible").count(), 0);
+    await screenshot(page, "phone-overview");
+  });
+});
+
+test("every page marks the steps that its text names", () => {
+  const folder = fileURLToPath(GALLERY);
+  const numbers = (text, pattern) => [...new Set([...text.matchAll(pattern)].map((match) => Number(match[1])))].sort((a, b) => a - b);
+  const marked = (run, mark) => numbers(run, new RegExp(`<li class="[^"]*${mark}[^>]*><a href="#step-(\\d+)`, "g"));
+  let explained = 0;
+  for (const file of fs.readdirSync(folder)) {
+    const [page, details] = fs.readFileSync(folder + file, "utf8").split('<section id="details">');
+    if (!details) continue;
+    const [run, fixed = ""] = page.split('<div class="run fixed">');
+    assert.deepEqual(marked(run, "errs"), numbers(page, /id="why"><a href="#step-(\d+)/g), file);
+    assert.deepEqual(marked(run, "fails"), numbers(details, /id="harm">.*\n.*href="#step-(\d+)/g), file);
+    const left = numbers(details, /class="left">[^#]*#step-(\d+)/g);
+    assert.deepEqual(marked(fixed, "fails"), left, file);
+    assert.equal(fixed.includes("verdict broken"), left.length > 0, file);
+    assert.doesNotMatch(page, /<b>Step \d+ violates it/, file);
+    explained += left.length;
+  }
+  assert(explained > 10);
+});
+
+test("a run with the fix says what else it violates, and pairs its messages", async () => {
+  await withPage(`${GALLERY}kafka-20442.html#step-10-fixed`, async (page) => {
+    assert.match(await page.innerText(".frame.current .verdict"), /violates fenced-client-rejoins.*The fix is for another property/s);
+    await screenshot(page, "fix-violates-another");
+    await page.goto(`${GALLERY}kip-320.html#step-16-fixed`);
+    assert.doesNotMatch(await page.innerText(".frame.current .flights"), /fetch[^\n]*without the fix: none/i);
+  });
+});
+
+test("a page keeps its step in the address, and refuses a step that it lacks", async () => {
+  await withPage(`${GALLERY}lost-ack.html#step-3`, async (page) => {
+    await page.keyboard.press("Shift+F");
+    await shows(page, "step-3-fixed");
+    await page.getByRole("link", { name: "Details" }).click();
+    await page.waitForFunction(() => scrollY > 0 && location.hash === "#step-3-fixed");
+    await page.getByText("trace.yaml", { exact: true }).click();
+    await page.keyboard.press("End");
+    await page.waitForFunction(() => scrollY + innerHeight > document.documentElement.scrollHeight - 2);
+    await page.reload();
+    await shows(page, "step-3-fixed");
+    for (const [wrong, words] of [["#step-99", /no step 99.*ends with step \d+/], ["#stop-3", /#stop-3, which names no step/]]) {
+      await page.goto(`${GALLERY}lost-ack.html${wrong}`);
+      await page.locator("#problem", { hasText: words }).waitFor();
+      assert.equal(await page.locator(".run:visible").count(), 0);
+      await screenshot(page, "page-wrong-step");
+      await page.click("#problem a");
+      await page.locator(".frame.current").waitFor();
+    }
+  });
+});
+
+/** Runs in the page. Returns what keeps a reader from reading the linked step. */
+function unreadable(needsVerdict) {
+  const problems = [];
+  const item = document.querySelector(".run.current .steps [aria-current=true]");
+  const verdict = document.querySelector(".frame.current .verdict");
+  const isSeen = (element) => {
+    const { left, top, width } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(left + width / 2, top + 6));
+  };
+  for (const part of [".number", ".action"]) if (!isSeen(item.querySelector(part))) problems.push(`${part} is hidden`);
+  if (needsVerdict && !isSeen(verdict)) problems.push("the verdict is hidden");
+  if (innerWidth - item.querySelector(".words").getBoundingClientRect().left < 150) problems.push("the text is too narrow");
+  if (document.documentElement.scrollWidth > innerWidth) problems.push("the page is too wide");
+  if (document.querySelector("#next").offsetHeight < (innerWidth <= 800 ? 44 : 32)) problems.push("the buttons are too small");
+  return problems;
+}
+
+/** Runs in the page. Returns the visible texts with less than WCAG's contrast of 4.5, and whether the page is dark. */
+function colours() {
+  const channels = (colour) => colour.match(/[\d.]+/g).map(Number);
+  const linear = (value) => (value <= 10 ? value / 3294 : ((value / 255 + 0.055) / 1.055) ** 2.4);
+  const luminance = ([r, g, b]) => 0.2126 * linear(r) + 0.7152 * linear(g) + 0.0722 * linear(b) + 0.05;
+  const behind = (element) => {
+    const own = channels(getComputedStyle(element).backgroundColor);
+    return (own[3] ?? 1) === 1 ? luminance(own) : behind(element.parentElement);
+  };
+  const hasText = (element) => [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim());
+  const faint = [...document.querySelectorAll("main *")].filter((element) => {
+    const pair = [luminance(channels(getComputedStyle(element).color)), behind(element)];
+    return hasText(element) && element.checkVisibility({ visibilityProperty: true }) && Math.max(...pair) / Math.min(...pair) < 4.5;
+  });
+  return { faint: faint.map((element) => element.outerHTML), isDark: behind(document.body) < 0.1 };
+}
+
+// 200% zoom halves a window. The last two are a phone, and a phone at that zoom.
+for (const [width, height] of [[640, 360], [960, 470], [390, 750], [195, 375]]) {
+  test(`a linked step is readable at ${width}x${height}`, async () => {
+    const links = ["lost-ack.html#step-12", "kip-320.html#step-16", "kip-320.html#step-16-fixed", "kafka-4545.html#step-13", "deleted-replica-elected.html#step-1"];
+    await withPage(`${GALLERY}index.html`, async (page) => {
+      for (const link of links) {
+        await page.goto(GALLERY + link);
+        await screenshot(page, `${width}-${link.replace(/\W+/g, "-")}`);
+        assert.deepEqual(await page.evaluate(unreadable, width > 195), [], link);
+        await page.keyboard.press("End");
+        assert.deepEqual(await page.evaluate(unreadable, width > 800), [], `${link}, at the end`);
+      }
+    }, { viewport: { width, height } });
+  });
+}
+
+for (const colorScheme of ["dark", "light"]) {
+  test(`a linked step is readable in a ${colorScheme} theme`, async () => {
+    const links = ["index.html", "finding-lost-ack.html", "kip-320.html#step-16-fixed", ...CASES.map(([name, step]) => `${name}.html#step-${step}`)];
+    await withPage(`${GALLERY}index.html`, async (page) => {
+      for (const link of links) {
+        await page.goto(GALLERY + link);
+        await screenshot(page, `${colorScheme}-${link.replace(/\W+/g, "-")}`);
+        assert.deepEqual(await page.evaluate(colours), { faint: [], isDark: colorScheme === "dark" }, link);
+      }
+    }, { colorScheme });
+  });
+}
+
 /** Runs in the page. Returns the labels that are invisible, overlap another label, or leave their picture. */
 function misplacedLabels() {
   return [...document.querySelectorAll("svg")].flatMap((svg) => {

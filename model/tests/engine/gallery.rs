@@ -1,9 +1,10 @@
-//! The pages of the five KIPs in `docs/gallery`, which a visitor opens before any build.
+//! `gallery` on a user's questions, and the pages of the five KIPs in `docs/gallery`, which a visitor opens before any build.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use crate::answers::with_files;
 use crate::program::Folder;
 use crate::questions::expect;
 
@@ -12,6 +13,56 @@ fn files(folder: &Path) -> BTreeMap<String, String> {
     entries
         .map(|entry| (entry.file_name().display().to_string(), fs::read_to_string(entry.path()).expect("text")))
         .collect()
+}
+
+/// Runs `gallery` into `g`, and returns the pages that its index links to, after comparing their number with the printed one.
+fn linked_pages(folder: &Folder, arguments: &str, code: i32, words: &[&str]) -> Vec<String> {
+    let output = expect(folder, &format!("gallery --out g {arguments}"), code, words);
+    let mut pages = files(&folder.0.path().join("g"));
+    pages.retain(|name, _| Path::new(name).extension().is_some_and(|end| end == "html"));
+    assert!(output.contains(&format!("Wrote {} page", pages.len())), "{output}{:?}", pages.keys());
+    let index = pages.remove("index.html").expect("an index");
+    for name in pages.keys() {
+        assert!(index.contains(&format!("href=\"{name}")), "the index lacks {name}");
+    }
+    pages.into_values().collect()
+}
+
+#[test]
+fn every_question_has_its_own_pages_under_its_title() {
+    let questions = [
+        "configuration: compaction/2.5\nsteps: [{append: [l, tombstone]}, roll, clean, tick, tick, append m, roll, clean]",
+        "configuration: compaction/4.4\nsteps: [append l, read]",
+        "configuration: fencing/kafka-4.4/rebalance-timer",
+        "configuration: consumer/kip-320/lost-suffix",
+    ];
+    let folder = Folder::new();
+    for (number, question) in questions.iter().chain(&questions).enumerate() {
+        let text = format!("title: Question <{number}>\n{question}");
+        fs::write(folder.0.path().join(format!("{number}.yaml")), text).expect("written");
+    }
+    let pages = linked_pages(&folder, "--config .", 0, &[]);
+    let index = &files(&folder.0.path().join("g"))["index.html"];
+    for number in 0..2 * questions.len() {
+        let title = format!(">Question &lt;{number}&gt;</");
+        assert!(pages.iter().any(|page| page.contains(&format!("<h1{title}"))), "{number} has no page");
+        assert_eq!(index.matches(&title).count(), 1, "{number} has one row");
+    }
+}
+
+#[test]
+fn a_limit_ends_the_gallery_with_the_pages_that_it_has() {
+    assert!(linked_pages(&Folder::new(), "--time-limit 0", 4, &["the time limit left out"]).is_empty());
+    let large = "title: Large\nconfiguration: fencing/kafka-4.2/two-members-two-targets:members=3";
+    let pages = linked_pages(&with_files(&[("q.yaml", large)]), "q.yaml --state-limit 20000", 4, &["state limit"]);
+    assert!(pages.iter().any(|page| page.contains("owner-commit-accepted") && page.contains("was cut short")));
+}
+
+#[test]
+fn the_questions_of_a_gallery_share_its_time_limit() {
+    let large = "configuration: replication/kafka-4.4/general:brokers=3:writes=2,2,2:epochs=3:crashes=1";
+    let folder = with_files(&[("a.yaml", large), ("b.yaml", "configuration: fencing/kafka-4.4/rebalance-timer")]);
+    linked_pages(&folder, ". --time-limit 1", 4, &["rebalance-timer was cut short (time limit)"]);
 }
 
 /// `FENCEPOST_BLESS=1` writes them.

@@ -16,28 +16,59 @@ function hasRelease(word, row, known) {
   return known.includes(word) ? own.includes(word) : own.some((release) => release.startsWith(`${minor}.`));
 }
 
+/**
+ * The form in which names and titles are compared. `index.rs` has the same rule.
+ * @param {string} name
+ */
+const nameKey = (name) => name.toLowerCase().replace(/[^\p{Alphabetic}\p{N}]/gu, "");
+
 /** @param {HTMLFormElement} form */
-function filterIndex(form) {
-  const { search, ...choices } = Object.fromEntries(new FormData(form));
-  const words = String(search).toLowerCase().split(/\s+/).filter(Boolean);
+function enableFilters(form) {
+  const rows = all("tbody tr").map((row) => ({
+    row,
+    home: /** @type {HTMLElement} */ (row.parentElement),
+    text: `${row.dataset.words} ${row.textContent}`.toLowerCase(),
+    ranks: new Map(row.dataset.names?.split(" ").filter(Boolean).map((name) => [name.split(":")[0], Number(name.split(":")[1])])),
+  }));
   const releases = all("[name=release] option").map((option) => option.textContent ?? "");
-  const rows = all("tbody tr");
-  for (const row of rows) {
-    const text = `${row.dataset.words} ${row.textContent}`.toLowerCase();
-    const chosen = Object.entries(choices).every(
-      ([key, value]) => !value || row.dataset[key]?.split(" ").includes(String(value)),
-    );
-    row.hidden = !chosen || !words.every((word) => text.includes(word) || hasRelease(word, row, releases));
-  }
-  const shown = rows.filter((row) => !row.hidden);
-  const isSearch = words.length > 0 || shown.every((row) => row.closest("[data-folded]"));
-  for (const group of all(".group")) {
-    const count = all("tbody tr:not([hidden])", group).length;
-    group.hidden = count === 0;
-    all(".count", group)[0].textContent = String(count);
-    if ("folded" in group.dataset) group.toggleAttribute("open", isSearch);
-  }
-  all("#count")[0].textContent = `${shown.length} of ${rows.length}`;
+  const filter = () => {
+    const { search, ...choices } = Object.fromEntries(new FormData(form));
+    const key = nameKey(String(search));
+    // An id can have any separator, but "Kafka 3.9" is a release.
+    const query = String(search).toLowerCase().replace(/\b(kip|kafka|pr)[-_ ]*(\d+)(?![.\d])/g, "$1-$2");
+    const words = query.split(/\s+/).filter(Boolean);
+    for (const { row, home, text, ranks } of rows) {
+      const chosen = Object.entries(choices).every(([name, value]) => !value || row.dataset[name]?.split(" ").includes(String(value)));
+      row.hidden = !chosen || !(ranks.has(key) || words.every((word) => text.includes(word) || hasRelease(word, row, releases)));
+      home.append(row);
+    }
+    const shown = rows.filter(({ row }) => !row.hidden);
+    const named = shown.filter(({ ranks }) => ranks.has(key)).sort((a, b) => Number(a.ranks.get(key)) - Number(b.ranks.get(key)));
+    all("#named tbody")[0].append(...named.map(({ row }) => row));
+    all("#named")[0].hidden = named.length === 0;
+    for (const overview of all(".overview")) overview.hidden = shown.length < rows.length;
+    const isSearch = words.length > 0 || shown.every(({ row }) => row.closest("[data-folded]"));
+    for (const group of all(".group")) {
+      const count = all("tbody tr:not([hidden])", group).length;
+      group.hidden = count === 0;
+      all(".count", group)[0].textContent = String(count);
+      if ("folded" in group.dataset) group.toggleAttribute("open", isSearch);
+    }
+    all("#count")[0].textContent = `${shown.length} of ${rows.length}`;
+  };
+  const readAddress = () => {
+    form.search.value = new URLSearchParams(location.hash.slice(1)).get("search") ?? "";
+    filter();
+  };
+  form.addEventListener("input", () => {
+    history.replaceState(null, "", `#${new URLSearchParams(form.search.value && { search: form.search.value })}`);
+    filter();
+    scrollTo(0, 0);
+  });
+  form.addEventListener("submit", (event) => event.preventDefault());
+  // After "Back", the browser restores the form's values before this event.
+  addEventListener("pageshow", readAddress);
+  addEventListener("hashchange", readAddress);
 }
 
 /**
@@ -82,65 +113,113 @@ function drawArrows(list) {
 }
 
 /**
- * Scrolls a pane, but not the page, just far enough to show an element below the pane's heading.
- * @param {HTMLElement} pane
- * @param {HTMLElement} element
- * @param {number} heading Its height in pixels.
+ * How far to scroll so that a view shows some elements. If they do not fit, it starts with the first one.
+ * @param {{ top: number, bottom: number }} view
+ * @param {HTMLElement[]} elements
  */
-function reveal(pane, element, heading) {
-  const [outer, inner] = [pane.getBoundingClientRect(), element.getBoundingClientRect()];
-  if (inner.bottom > outer.bottom) pane.scrollTop += inner.bottom - outer.bottom + 24;
-  else if (inner.top < outer.top + heading) pane.scrollTop -= outer.top + heading - inner.top + 24;
+function distance(view, elements) {
+  const boxes = elements.map((element) => element.getBoundingClientRect());
+  const [top, bottom] = [Math.min(...boxes.map((box) => box.top)), Math.max(...boxes.map((box) => box.bottom))];
+  const start = bottom - top <= view.bottom - view.top ? top : boxes[0].top;
+  return Math.min(Math.max(0, bottom - view.bottom), start - view.top);
+}
+
+/** @type {(heading: HTMLElement) => number} The height that a heading covers while the rest scrolls. */
+const covered = (heading) => (getComputedStyle(heading).position === "sticky" ? heading.offsetHeight : 0);
+
+/**
+ * Scrolls the panes to a step and its verdict. The page follows if the step would be hidden, or if a link led here.
+ * @param {HTMLElement} run
+ * @param {number} step
+ * @param {"never" | "for the step" | "for both"} scrollsPage
+ */
+function reveal(run, step, scrollsPage) {
+  const [steps, states, verdict] = [".steps", ".states", ".frame.current .verdict"].map((part) => all(part, run)[0]);
+  const [item, heading] = [all("li", run)[step], covered(all(".lane-names", run)[0])];
+  steps.style.setProperty("--step-height", `${item.offsetHeight + heading + 4}px`);
+  const pane = steps.getBoundingClientRect();
+  // The neighbouring steps stay in sight if there is room.
+  const margin = Math.max(1, Math.min(24, (pane.height - heading - item.offsetHeight) / 2));
+  steps.scrollTop += distance({ top: pane.top + heading + margin, bottom: pane.bottom - margin }, [item]);
+  if (verdict.matches(".broken")) {
+    states.scrollTop += distance(states.getBoundingClientRect(), all(".frame.current :is(h2, .verdict, .culprit)", run).slice(0, 3));
+  }
+  const view = { top: covered(all("#controls")[0]), bottom: innerHeight };
+  if (scrollsPage !== "never") scrollBy(0, distance(view, scrollsPage === "for both" ? [item, verdict] : [item]));
 }
 
 /** @param {HTMLElement} screen */
 function enableSteps(screen) {
-  const runs = all(".run");
-  const last = all("li", runs[0]).length - 1;
-  let [step, isFixed] = [Number(screen.dataset.opening), false];
+  const [runs, problem] = [all(".run"), all("#problem")[0]];
+  const [last, opening] = [all("li", runs[0]).length - 1, Number(screen.dataset.opening)];
+  let [step, isFixed] = [opening, false];
   /** @type {(step: number, isFixed: boolean) => string} */
   const hash = (to, withFix) => `#step-${Math.max(0, Math.min(to, last))}${withFix && runs.length > 1 ? "-fixed" : ""}`;
+  const isReadingDetails = () => all("#details")[0].getBoundingClientRect().top < innerHeight / 2;
 
-  const show = () => {
-    const match = /^#step-(\d+)(-fixed)?$/.exec(location.hash);
-    if (match) [step, isFixed] = [Math.min(Number(match[1]), last), Boolean(match[2]) && runs.length > 1];
-    else if (!location.hash) [step, isFixed] = [Number(screen.dataset.opening), false];
+  /** Takes the step from the address. Returns why this page does not have it. */
+  const readAddress = () => {
+    const match = /^#step-(\d+)(-fixed)?$/.exec(location.hash || hash(opening, false));
+    if (!match) return `The address ends with ${location.hash}, which names no step.`;
+    [step, isFixed] = [Math.min(Number(match[1]), last), Boolean(match[2]) && runs.length > 1];
+    if (Number(match[1]) > last) return `There is no step ${match[1]}, because this run ends with step ${last}.`;
+    return match[2] && !isFixed ? "The address names the run with the fix, but this page has none." : "";
+  };
+
+  /** @param {boolean} isLink */
+  const show = (isLink) => {
+    // The browser has scrolled to a part of the page, such as the details. The address keeps the step.
+    const isAnchor = Boolean(document.getElementById(location.hash.slice(1) || " "));
+    if (isAnchor) history.replaceState(null, "", hash(step, isFixed));
+    const mistake = readAddress();
     const [run, here] = [runs[Number(isFixed)], hash(step, isFixed)];
     const scrolled = all(".run.current .steps")[0]?.scrollTop ?? 0;
-    for (const one of runs) one.classList.toggle("current", one === run);
-    for (const part of all("[data-at]")) part.classList.toggle("current", `#${part.dataset.at}` === here);
+    for (const one of runs) one.classList.toggle("current", one === run && !mistake);
+    for (const part of all("[data-at]")) part.classList.toggle("current", `#${part.dataset.at}` === here && !mistake);
     const links = { back: hash(step - 1, isFixed), next: hash(step + 1, isFixed), "as-is": hash(step, false), "with-fix": hash(step, true) };
     for (const [id, target] of Object.entries(links)) document.getElementById(id)?.setAttribute("href", target);
     for (const link of all(".steps a, #as-is, #with-fix")) link.setAttribute("aria-current", String(link.getAttribute("href") === here));
-    const [steps, states] = [all(".steps", run)[0], all(".states", run)[0]];
-    steps.scrollTop = scrolled;
-    reveal(steps, all("li", run)[step], all(".lane-names", run)[0].offsetHeight);
-    for (const culprit of all(".frame.current .culprit", run).slice(0, 1)) reveal(states, culprit, 0);
-    if (match && screen.getBoundingClientRect().bottom < innerHeight / 2) screen.scrollIntoView();
+    [problem.hidden, all("#controls")[0].hidden] = [!mistake, Boolean(mistake)];
+    if (mistake) {
+      problem.replaceChildren(`${mistake} `, Object.assign(document.createElement("a"), { href: here, textContent: `Go to step ${step}.` }));
+      return problem.scrollIntoView({ block: "nearest" });
+    }
+    all(".steps", run)[0].scrollTop = scrolled;
+    reveal(run, step, isAnchor || !location.hash ? "never" : isLink ? "for both" : "for the step");
   };
 
-  addEventListener("hashchange", show);
-  addEventListener("keydown", (event) => {
-    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    /** @type {Record<string, string>} */
-    const targets = { ArrowLeft: hash(step - 1, isFixed), ArrowRight: hash(step + 1, isFixed), Home: hash(0, isFixed), End: hash(last, isFixed), f: hash(step, !isFixed) };
-    if (!(event.key in targets)) return;
+  addEventListener("hashchange", () => show(true));
+  addEventListener("click", (event) => {
+    const link = /** @type {Element} */ (event.target).closest("a");
+    if (!link?.getAttribute("href")?.startsWith("#step-") || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    // The buttons stay under the finger, and a link to the current step still leads there.
     event.preventDefault();
-    location.replace(targets[event.key]);
-    // A key that is held down must not wait for `hashchange`.
-    show();
+    if (link.hash !== location.hash) history.pushState(null, "", link.hash);
+    show(!link.closest("#controls, .steps"));
+  });
+  addEventListener("keydown", (event) => {
+    const key = event.key.toLowerCase();
+    if (event.altKey || event.ctrlKey || event.metaKey || (event.shiftKey && key !== "f") || isReadingDetails()) return;
+    /** @type {Record<string, string>} */
+    const targets = { arrowleft: hash(step - 1, isFixed), arrowright: hash(step + 1, isFixed), home: hash(0, isFixed), end: hash(last, isFixed), f: hash(step, !isFixed) };
+    if (!(key in targets) || !problem.hidden) return;
+    event.preventDefault();
+    // Browsers limit these calls, and a key can be held down at the last step.
+    if (targets[key] !== location.hash) history.replaceState(null, "", targets[key]);
+    show(false);
+  });
+  let width = innerWidth;
+  addEventListener("resize", () => {
+    // A zoom changes the width. On a phone, scrolling changes the height.
+    if (width !== innerWidth && !isReadingDetails()) show(true);
+    width = innerWidth;
   });
   document.body.classList.add("stepping");
   const redraw = new ResizeObserver((entries) => entries.forEach((entry) => drawArrows(/** @type {HTMLElement} */ (entry.target))));
   for (const list of all(".steps ol")) redraw.observe(list);
-  show();
+  show(true);
 }
 
 const filters = document.forms.namedItem("filters");
-if (filters) {
-  filters.addEventListener("input", () => filterIndex(filters));
-  filters.addEventListener("submit", (event) => event.preventDefault());
-  // After "Back", the browser restores the form's values before this event.
-  addEventListener("pageshow", () => filterIndex(filters));
-}
+if (filters) enableFilters(filters);
 all("#screen").forEach(enableSteps);

@@ -1,0 +1,204 @@
+//! "Run to completion": the search of `check`, in a child process.
+//!
+//! The child has its own limits and its own memory, so that one search ends neither another nor the server. It prints one
+//! [`Event`] per line, and exits when its standard input closes.
+
+use std::collections::BTreeMap;
+use std::io::{self, BufRead, BufReader, Write};
+use std::path::PathBuf;
+use std::process::ChildStdin;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use fencepost_core::engine::limits::{Cut, Limits, Progress};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::Subject;
+use indicatif::HumanCount;
+use serde::{Deserialize, Serialize};
+
+use super::backend::{exit_with_input, spawn};
+use crate::check::Options;
+use crate::check::plan::{Item, execute};
+use crate::check::progress::Watcher;
+use crate::check::scope::{Standing, Unviolated};
+use crate::matrix::Matrix;
+
+/// The flag that sets each limit, with its value.
+pub(crate) type LimitFlags = Vec<(Cut, String)>;
+
+#[derive(Serialize, Deserialize)]
+enum Event {
+    Progress(Progress),
+    Violation { property: usize, path: Vec<usize>, is_shortest: bool },
+    End(End),
+}
+
+#[derive(Serialize, Deserialize)]
+enum End {
+    /// The result in sentences, and the [`doubt`] about each unviolated property.
+    Complete(String, BTreeMap<String, Option<String>>),
+    Cut(Cut),
+    /// The process ended without a result, with this exit status.
+    Died(String),
+}
+
+/// The result of an unviolated property in words, unless it holds. `place` says where it was not exercised.
+pub(super) fn doubt(standing: &Standing, place: &str) -> Option<String> {
+    let words = format!("{standing}{}", if *standing == Standing::NotExercised { place } else { "" });
+    (*standing != Standing::Holds).then(|| words[..1].to_uppercase() + &words[1..])
+}
+
+fn send(event: &Event) {
+    // If the parent has ended, the input closes too.
+    let _ = writeln!(io::stdout(), "{}", serde_json::to_string(event).expect("an event is plain data"));
+}
+
+fn send_violation(property: usize, path: &Indices, is_shortest: bool) {
+    send(&Event::Violation { property, path: path.0.clone(), is_shortest });
+}
+
+struct Sender;
+
+impl Watcher for Sender {
+    fn begin(&self, _: &[Item]) {}
+    fn progress(&self, _: usize, _: &Item, progress: Progress) {
+        send(&Event::Progress(progress));
+    }
+    fn violation(&self, item: &Item, property: usize, path: &Indices) {
+        send_violation(property, path, item.subject.walks().is_none());
+    }
+    fn sampled_violation(&self, _: &Item, property: usize, path: &Indices) {
+        send_violation(property, path, false);
+    }
+    fn finished(&self, _: &Item) {}
+    fn end(&self) {}
+}
+
+/// The child's side.
+pub(crate) fn run(subject: Arc<dyn Subject>, limits: Limits, threads: usize) {
+    exit_with_input();
+    let weight = Matrix::embedded(subject.model()).row(subject.name()).map_or(u64::MAX, |row| row.unique);
+    let items = [Item { protocol: subject.model(), subject, row: None, weight }];
+    let (globs, matrix) = (Vec::new(), PathBuf::new());
+    let options = Options { globs, all: false, threads, bless: false, matrix, limits, spread: None };
+    let (subject, results) = (items[0].subject.as_ref(), execute(&items, &options, false, &Sender).remove(0));
+    let counted = results.counted.as_ref().expect("every configuration is counted");
+    send(&Event::Progress(counted.progress));
+    for (property, found) in &results.shortest {
+        if let Some(path) = &found.path {
+            send_violation(*property, path, found.cut.is_none() && subject.walks().is_none());
+        }
+    }
+    if let Some(cut) = results.cut() {
+        return send(&Event::End(End::Cut(cut)));
+    }
+    let rest = Unviolated::of(subject, counted).expect("the search was not cut short");
+    let scope =
+        if rest.sampled { "Random walks took only a sample of the states." } else { "Every state was checked." };
+    let sentences = [vec![scope.to_owned()], rest.warnings(&|_| true)].concat().join(" ");
+    let doubts =
+        rest.exercised.iter().chain(&rest.not_exercised).map(|id| ((*id).to_owned(), doubt(&rest.standing(id), "")));
+    send(&Event::End(End::Complete(sentences, doubts.collect())));
+}
+
+/// The child's last words if a step does not return after a limit.
+pub(crate) fn report_stuck(limits: &Limits) {
+    limits.reached(0).into_iter().for_each(|cut| send(&Event::End(End::Cut(cut))));
+}
+
+/// What the search of one configuration has found so far. The default stands for a search that has not started.
+#[derive(Default)]
+pub(super) struct Found {
+    pub(super) progress: Progress,
+    /// The counterexample of each property, by its index, and whether it is a shortest one.
+    pub(super) violations: BTreeMap<usize, (Indices, bool)>,
+    start: Option<Instant>,
+    end: Option<(End, Duration)>,
+    limits: LimitFlags,
+    /// The child runs while this is open.
+    input: Option<ChildStdin>,
+}
+
+impl Found {
+    pub(super) fn is_running(&self) -> bool {
+        self.input.is_some()
+    }
+
+    pub(super) fn is_complete(&self) -> bool {
+        matches!(self.end, Some((End::Complete(..), _)))
+    }
+
+    /// The [`doubt`] about the property with this id. `None` unless a complete search has left it unviolated.
+    #[expect(clippy::option_option, reason = "a decided property may have no doubt")]
+    pub(super) fn standing(&self, id: &str) -> Option<Option<&str>> {
+        let Some((End::Complete(_, doubts), _)) = &self.end else { return None };
+        doubts.get(id).map(Option::as_deref)
+    }
+
+    /// The progress, or how the search ended.
+    pub(super) fn words(&self) -> String {
+        let Some(start) = self.start else { return "no search is running".to_owned() };
+        let Some((end, time)) = &self.end else {
+            let (seconds, states) = (start.elapsed().as_secs(), HumanCount(self.progress.unique));
+            return format!("Searching for {seconds} s, with {states} states so far.");
+        };
+        let seconds = time.as_secs_f64();
+        let how = match end {
+            End::Complete(sentences, _) => return format!("Done in {seconds:.1} s. {sentences}"),
+            End::Cut(Cut::Interrupted) => "You stopped the search".to_owned(),
+            End::Cut(cut) => match self.limits.iter().find(|(limit, _)| limit == cut) {
+                Some((_, flag)) => format!("The {cut} ({}) ended the search", flag.replace('=', " ")),
+                None => format!("The search ended because {cut}"),
+            },
+            End::Died(status) => format!("The search's process ended without a result ({status})"),
+        };
+        format!("{how} after {seconds:.1} s. A property without a counterexample is undecided.")
+    }
+
+    /// Ends a search that still runs.
+    pub(super) fn stop(&mut self) {
+        self.finish(End::Cut(Cut::Interrupted));
+    }
+
+    fn finish(&mut self, end: End) {
+        if let Some(start) = self.input.take().and(self.start) {
+            self.end = Some((end, start.elapsed()));
+        }
+    }
+}
+
+/// The parent's side. All tabs with one configuration share its search.
+#[derive(Clone, Default)]
+pub(super) struct Search(Arc<Mutex<Found>>);
+
+impl Search {
+    pub(super) fn start(configuration: &str, limits: &LimitFlags) -> io::Result<Self> {
+        let flags = limits.iter().map(|(_, flag)| flag.clone());
+        let mut child = spawn(&flags.chain([format!("--search={configuration}")]).collect::<Vec<_>>())?;
+        let (input, output) = (child.stdin.take(), child.stdout.take().expect("the output is piped"));
+        let found = Found { start: Some(Instant::now()), limits: limits.clone(), input, ..Found::default() };
+        let search = Self(Arc::new(Mutex::new(found)));
+        let shared = search.clone();
+        std::thread::spawn(move || {
+            // A user's model may print lines of its own.
+            let lines = BufReader::new(output).split(b'\n').map_while(Result::ok);
+            for event in lines.filter_map(|line| serde_json::from_slice(&line).ok()) {
+                let mut found = shared.found();
+                match event {
+                    Event::Progress(progress) => found.progress = progress,
+                    Event::Violation { property, path, is_shortest } => {
+                        found.violations.insert(property, (Indices(path), is_shortest));
+                    }
+                    Event::End(end) => found.finish(end),
+                }
+            }
+            let status = child.wait().map_or_else(|error| error.to_string(), |status| status.to_string());
+            shared.found().finish(End::Died(status));
+        });
+        Ok(search)
+    }
+
+    pub(super) fn found(&self) -> MutexGuard<'_, Found> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
