@@ -78,7 +78,9 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Conclusion {
     };
     let mut report = match LogDir::read(&arguments.directory, &mut run.checkpoints) {
         Some(log_dir) => run.log_dir(&log_dir),
-        None => run.partition(&arguments.directory, arguments.compare.as_deref(), false),
+        None => run
+            .partition(&arguments.directory, arguments.compare.as_deref(), false)
+            .expect("only a folder skips a partition"),
     };
     if arguments.compare.is_some() && !run.compared_anything && !run.ledger.has(Cause::Error) {
         run.ledger.mark(Cause::CutShort);
@@ -159,12 +161,14 @@ impl Run<'_> {
                 "the run was interrupted"
             } else if topic_partition(path).is_none() || path.symlink_metadata().is_err() {
                 "not a current partition directory"
-            } else {
-                partitions.push(self.partition(path, twin(path).as_deref(), true));
+            } else if let Some(report) = self.partition(path, twin(path).as_deref(), true) {
+                partitions.push(report);
                 if other_log_dir.is_some() && twin(path).is_none() {
                     self.print(&format!("{}: not compared: the other folder has no replica\n", printable_path(path)));
                 }
                 continue;
+            } else {
+                "the broker has moved or deleted it"
             };
             self.print(&format!("{}: not checked: {reason}\n", printable_path(path)));
             skipped.push(path.to_string_lossy());
@@ -186,8 +190,8 @@ impl Run<'_> {
         for path in &only_there {
             self.print(&format!("{}: not compared: only this folder has a replica\n", printable_path(path)));
         }
-        let conflicts = log_dir.topic_id_conflicts();
-        for [one, other] in conflicts.iter().map(|paths| paths.map(printable_path)) {
+        let conflicts = &log_dir.topic_id_conflicts;
+        for [one, other] in conflicts.iter().map(|paths| paths.each_ref().map(|path| printable_path(path))) {
             self.enter(Exit::NotAsExpected);
             self.print(&format!("{one} and {other} have DIFFERENT TOPIC IDS: one belongs to a deleted topic\n"));
         }
@@ -209,11 +213,12 @@ impl Run<'_> {
             "not_checked": skipped,
             "missing": names(&missing),
             "only_in_other": names(&only_there),
-            "topic_id_conflicts": conflicts.iter().map(|paths| paths.map(Path::to_string_lossy)).collect::<Vec<_>>(),
+            "topic_id_conflicts": conflicts.iter().map(|paths| paths.each_ref().map(|path| path.to_string_lossy())).collect::<Vec<_>>(),
         })
     }
 
-    fn partition(&mut self, path: &Path, twin: Option<&Path>, brief: bool) -> Value {
+    /// `brief` is true within a folder. Returns `None` if the partition has left that folder meanwhile.
+    fn partition(&mut self, path: &Path, twin: Option<&Path>, brief: bool) -> Option<Value> {
         // The bar is drawn to standard error, and only on a terminal.
         let style = ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {binary_bytes_per_sec} {eta}");
         let bar = ProgressBar::no_length().with_style(style.expect("a valid template"));
@@ -224,7 +229,8 @@ impl Run<'_> {
         bar.finish_and_clear();
         let inspection = match inspection {
             Ok(inspection) => inspection,
-            Err(error) => return self.error(path, &with_advice(&error)),
+            Err(error) if brief && has_left(path, &error) => return None,
+            Err(error) => return Some(self.error(path, &with_advice(&error))),
         };
         let line = if brief { inspection.brief() } else { None };
         self.print(&line.unwrap_or_else(|| format!("{inspection}\n")));
@@ -250,11 +256,22 @@ impl Run<'_> {
                     self.print(&format!("{}: not compared: it has no segment\n", printable_path(&empty)));
                     Value::Null
                 }
+                Err(error) if brief && (has_left(path, &error) || has_left(twin, &error)) => {
+                    self.print(&format!("{}: not compared: a broker has moved or deleted it\n", printable_path(path)));
+                    Value::Null
+                }
                 Err(error) => self.error(twin, &with_advice(&error)),
             };
         }
-        report
+        Some(report)
     }
+}
+
+/// True if the error comes from a directory that was renamed during the run. Another one may have its name by now.
+fn has_left(directory: &Path, error: &VerifyError) -> bool {
+    let was_absent =
+        matches!(error, VerifyError::Io { path, source } if path == directory && source.kind() == ErrorKind::NotFound);
+    directory.symlink_metadata().is_err() || was_absent && directory.is_dir()
 }
 
 fn is_same_directory(one: &Path, other: &Path) -> bool {

@@ -1,8 +1,9 @@
 //! Tells offsets that were lost from offsets that the cleaner removed.
 //!
 //! A lost segment leaves a gap before the next segment's base offset. So does compaction, and not only below the cleaner
-//! checkpoint: a cleaning writes the checkpoint last, and a new follower copies its leader's gaps. But compaction also
-//! leaves gaps inside segments, and files that wait for a swap or deletion.
+//! checkpoint: a cleaning writes the checkpoint last, and a follower copies its leader's gaps and can roll at one. So a gap
+//! is a loss only in a log without any sign of compaction: a cleaner checkpoint, a gap inside a segment, or files that wait for
+//! a swap or deletion.
 
 use std::ops::Range;
 
@@ -36,20 +37,19 @@ impl Gaps {
     pub(super) fn report(&self, listing: &Listing, log_end: Option<i64>, problems: &mut Problems) -> Vec<Range<i64>> {
         let is_valid =
             |checkpoint: &i64| log_end.is_none_or(|end| *checkpoint <= end.max(listing.high_watermark.unwrap_or(0)));
-        let first_dirty = listing.first_dirty.filter(is_valid).unwrap_or(0);
+        let first_dirty = listing.first_dirty.filter(is_valid);
         let is_cleaning = listing.files.keys().any(|name| match name.stage {
             FileStage::Final => false,
             FileStage::Cleaned | FileStage::Swap => true,
             FileStage::Deleted => name.base_offset.0 >= listing.segments[0].base,
         });
-        let was_cleaned =
-            |gap: &Range<i64>| gap.end <= first_dirty || self.last_compacted >= Some(first_dirty) || is_cleaning;
-        if self.last_compacted >= Some(first_dirty.max(listing.start())) {
+        let was_cleaned = first_dirty.is_some() || self.last_compacted.is_some() || is_cleaning;
+        if self.last_compacted >= Some(first_dirty.unwrap_or(0).max(listing.start())) {
             problems.skip(Check::Missing, "a segment has gaps that no cleaner checkpoint explains");
         }
         let mut lost = Vec::new();
         for gap in self.between_segments.iter().filter(|gap| gap.end > listing.start()) {
-            if was_cleaned(gap) {
+            if was_cleaned {
                 problems.skip(Check::Missing, "compaction can hide a lost segment");
             } else {
                 let text = format!("offsets {} to {} are missing, and were not compacted", gap.start, gap.end - 1);

@@ -10,7 +10,7 @@ use fencepost_reference::storage::transaction_index::ENTRY_BYTES;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 
 use super::listing::{damaged, if_present, open};
-use super::problems::{Check, Problem};
+use super::problems::{Check, Problem, Problems};
 
 /// The entries of a transaction index. A segment without aborts has no such file.
 pub(super) fn aborted(path: &Path) -> io::Result<Vec<AbortedTxn>> {
@@ -35,6 +35,8 @@ pub(super) struct Index {
     path: PathBuf,
     entry_bytes: usize,
     entries: Vec<(i64, Target)>,
+    /// True if zeros follow the entries. Kafka cuts them off when it closes the segment.
+    is_preallocated: bool,
     /// How many entries have matched a batch.
     matched: usize,
     mismatch: bool,
@@ -49,7 +51,6 @@ impl Index {
         loop {
             entry.clear();
             file.by_ref().take(entry_bytes as u64).read_to_end(&mut entry)?;
-            // The index of an active segment is padded with zeros.
             if entry.iter().all(|byte| *byte == 0) {
                 break;
             }
@@ -61,7 +62,16 @@ impl Index {
             let offset = base.saturating_add(fields.get_i32().into());
             entries.push((offset, timestamp.unwrap_or_else(|| Target::Position(fields.get_u32().into()))));
         }
-        Ok(Self { path: path.to_owned(), entry_bytes, entries, matched: 0, mismatch: false, max_timestamp: i64::MIN })
+        let is_preallocated = entry.len() == entry_bytes;
+        Ok(Self {
+            path: path.to_owned(),
+            entry_bytes,
+            entries,
+            is_preallocated,
+            matched: 0,
+            mismatch: false,
+            max_timestamp: i64::MIN,
+        })
     }
 
     /// Takes the next batch, which starts at `position` with the offset `first`.
@@ -86,15 +96,20 @@ impl Index {
         }
     }
 
-    /// Returns the first wrong entry. The segment's batches end at the offset `end`.
-    pub(super) fn finish(self, end: i64) -> Option<Problem> {
+    /// Reports the first wrong entry. The segment's batches end at the offset `end`.
+    pub(super) fn finish(self, end: i64, is_active: bool, problems: &mut Problems) {
         let beyond = self.entries[..self.matched].iter().position(|(offset, _)| *offset >= end);
         let number = beyond.unwrap_or(self.matched);
-        let &(offset, target) = self.entries.get(number)?;
+        let Some(&(offset, target)) = self.entries.get(number) else { return };
+        // A truncation only moves the end of an open index, which the file does not record
+        // (`AbstractIndex#truncateToEntries0`). The old entries stay until new ones overwrite them.
+        if is_active && self.is_preallocated {
+            return problems.skip(Check::Indexes, "an open index ends with entries that a truncation may have left");
+        }
         let text = match target {
             Target::Position(position) => format!("no batch matches the entry for offset {offset} at byte {position}"),
             Target::Timestamp(time) => format!("no batch matches the entry for offset {offset} with timestamp {time}"),
         };
-        Some(Problem::new(Check::Indexes, &self.path, (number * self.entry_bytes) as u64, Some(offset), text))
+        problems.add(Problem::new(Check::Indexes, &self.path, (number * self.entry_bytes) as u64, Some(offset), text));
     }
 }

@@ -57,6 +57,8 @@ pub(super) struct Listing {
     pub(super) segments: Vec<SegmentFile>,
     pub(super) first_dirty: Option<i64>,
     pub(super) high_watermark: Option<i64>,
+    /// When the high watermark was written, or a little earlier.
+    pub(super) checkpointed: Option<SystemTime>,
     pub(super) log_start: Option<i64>,
     pub(super) bad_checkpoints: Vec<(PathBuf, io::Error)>,
     /// True if a checkpoint file is damaged, even if this partition's line is intact.
@@ -75,6 +77,7 @@ impl Listing {
         // The checkpoints come first, so that the log of a running broker can only be ahead of them.
         let home = path_in_log_dir(path).map_err(failed)?;
         let parent = home.parent().unwrap_or(&home).to_owned();
+        let checkpointed = parent.join(HIGH_WATERMARK).metadata().and_then(|file| file.modified()).ok();
         let mut bad_checkpoints = Vec::new();
         let mut has_malformed_checkpoint = false;
         let [first_dirty, high_watermark, log_start] = CHECKPOINTS.map(|name| {
@@ -112,6 +115,7 @@ impl Listing {
             segments,
             first_dirty,
             high_watermark,
+            checkpointed,
             log_start,
             bad_checkpoints,
             has_malformed_checkpoint,
@@ -162,9 +166,16 @@ fn path_in_log_dir(path: &Path) -> io::Result<PathBuf> {
     if topic_partition(path).is_some() && has_checkpoints { Ok(path.to_owned()) } else { path.canonicalize() }
 }
 
+/// For `TOPIC-N`, and for the copy `TOPIC-N.ID-future` that a move between disks fills. The checkpoints list both as `TOPIC N`.
 pub(crate) fn topic_partition(path: &Path) -> Option<(&str, u32)> {
-    let (topic, partition) = path.file_name()?.to_str()?.rsplit_once('-')?;
+    let name = path.file_name()?.to_str()?;
+    let (topic, partition) = without_suffix(name, "-future").unwrap_or(name).rsplit_once('-')?;
     Some((topic, partition.parse().ok()?))
+}
+
+/// The `TOPIC-N` of a directory that Kafka has named `TOPIC-N.ID` and this suffix.
+pub(super) fn without_suffix<'a>(name: &'a str, suffix: &str) -> Option<&'a str> {
+    Some(name.strip_suffix(suffix)?.rsplit_once('.')?.0)
 }
 
 /// Opens a regular file for reading. A pipe or a device could block forever.

@@ -146,7 +146,9 @@ impl Scan<'_> {
             self.lose_track("a segment cannot be read");
         }
         if self.segment_is_intact {
-            self.problems.extend(self.indexes.drain(..).filter_map(|index| index.finish(self.log_end)));
+            for index in self.indexes.drain(..) {
+                index.finish(self.log_end, next_base.is_none(), &mut self.problems);
+            }
             self.contents.end_segment(segment, aborted.as_deref(), &mut self.problems);
         } else {
             self.indexes.clear();

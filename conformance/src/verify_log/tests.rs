@@ -195,6 +195,18 @@ fn a_gap_between_batches_is_allowed() {
     assert_eq!(Log::new(&[(0, &[plain(0, "a"), plain(5, "b")])], &[], Some(6)).broken(), []);
 }
 
+/// The leader has compacted offsets 2 to 8 while the follower was down, and the follower rolls at its first append.
+#[test]
+fn a_gap_between_segments_is_a_loss_only_in_a_log_that_is_not_compacted() {
+    let log =
+        |checkpoint| Log::new(&[(0, &[plain(0, "a")]), (1, &[plain(1, "b")]), (9, &[plain(9, "b")])], &[], checkpoint);
+    assert_eq!(log(None).broken(), [(Check::Missing, Some(2))]);
+    let problems = log(Some(1)).verify().problems;
+    assert!(
+        problems.kept.is_empty() && problems.unchecked(Check::Missing).contains(&"compaction can hide a lost segment")
+    );
+}
+
 #[test]
 fn a_marker_removed_before_its_data_is_reported() {
     let emptied = Log::new(&[(0, &[transactional(0, 0, "x"), emptied_marker(1, 1)])], &[], Some(2));

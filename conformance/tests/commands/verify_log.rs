@@ -80,9 +80,52 @@ fn what_a_healthy_broker_leaves_is_no_finding() {
         "printf '0\\n0\\n' > ../log-start-offset-checkpoint",
         "rm *12.txnindex; printf '0\\n1\\n0 23' > leader-epoch-checkpoint",
         "mkdir ../lost+found ../gone-0.1234-delete",
+        "cd ..; cp replication-offset-checkpoint recovery-point-offset-checkpoint; mv orders-0 orders-0.1234-future",
     ] {
         let report = verify(&changed(change), "logs", 0);
         assert_eq!(report["partitions"].as_array().unwrap().iter().map(rules).collect::<Vec<_>>(), [[""; 0]; 2]);
+    }
+}
+
+#[test]
+fn only_an_open_index_may_end_with_the_entries_of_truncated_batches() {
+    for (segment, zeros, exit, verdict) in [(48, 24, 0, "not checked"), (48, 0, 1, "violated"), (36, 24, 1, "violated")]
+    {
+        for (kind, entry) in [("index", r"\0\0\0\77\0\0\77\0"), ("timeindex", r"\0\0\77\0\0\0\0\0\0\0\0\77")] {
+            let change = format!("(printf '{entry}'; head -c {zeros} /dev/zero) >> {segment:020}.{kind}");
+            assert_eq!(
+                check(&verify(&changed(&change), "logs/orders-0", exit), "indexes")["verdict"],
+                verdict,
+                "{change}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_copy_of_a_move_between_disks_is_checked_against_its_checkpoints() {
+    let report = verify(&changed("rm *48.*; cd ..; mv orders-0 orders-0.1234-future"), "logs", 1);
+    assert_eq!((rules(&report["partitions"][0]), &report["missing"]), (vec!["missing"], &json!([])));
+}
+
+/// The follower has truncated below its checkpointed high watermark, as after an unclean election.
+#[test]
+fn a_running_broker_gets_time_to_checkpoint_or_to_remove_a_partition() {
+    let checkpoint =
+        |offset| format!("printf '0\\n1\\norders 0 {offset}' > new; mv new logs/replication-offset-checkpoint");
+    for (meanwhile, exit, text) in [
+        (checkpoint(48), 0, "logs/orders-0: no findings"),
+        (checkpoint(60), 1, "acknowledged offsets 48 to 59"),
+        (
+            format!("mv logs/orders-0 logs/orders-0.1-delete; {}", checkpoint(60)),
+            0,
+            "Partitions with violations: 0 of 1",
+        ),
+    ] {
+        let sandbox = changed("rm *48.*; touch ../.lock");
+        let line =
+            format!("(sleep 1.5; {meanwhile}) & fencepost-conformance verify-log logs; code=$?; wait; exit $code");
+        assert_contains(&sandbox.run(&line, exit), text);
     }
 }
 
