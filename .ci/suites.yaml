@@ -328,9 +328,13 @@ targets:
     needs: [java, programs]
     run: bash .ci/checks/own-release.sh "$($drivers/newest-kafka)" --protocol replication --seed "$SEED"
   live-logs:
-    guards: The files of running brokers pass `verify-log`.
+    guards: The files of a cluster that elects, truncates, moves replicas and restarts pass `verify-log`, and planted damage does not.
     needs: [kafka, programs]
-    run: bash .ci/checks/live-logs.sh
+    run: SEED=$SEED $drivers/kafka-broker/demo $drivers/kafka-broker/scenarios/checks/LiveLogs.java --expect-fixed
+  precedence:
+    guards: Kafka takes each setting from the place that `findings` assumes.
+    needs: [kafka]
+    run: $drivers/kafka-broker/demo $drivers/kafka-broker/scenarios/checks/Precedence.java --expect-fixed
   all-clients:
     guards: A consumer library gives its documented results, also on a real cluster.
     each: [java, librdkafka, franz-go, kafka-python, sarama, kafka-go, kafkajs, aiokafka]

@@ -13,6 +13,10 @@ use super::{Assessment, Entry, Given, ReleaseSource, assumption};
 use crate::bugs::Known;
 use crate::render::check::{hanging, paragraph};
 
+/// The request for the output that settles what a broker can override. Backticks enclose the command.
+pub(super) const DYNAMIC_VALUES: &str = "Each broker can have dynamic values of its own. Add this command's output with \
+    --config: `kafka-configs.sh --bootstrap-server BROKER --describe --entity-type brokers`";
+
 /// The number of names in a line.
 const MOST: usize = 3;
 
@@ -67,7 +71,10 @@ fn totals(target: &Assessment) -> String {
 
 /// The release, and where it comes from unless the user has named it.
 fn subject(assessment: &Assessment, given: &Given) -> String {
-    let release = assessment.release;
+    let release = match assessment.later_patches.last() {
+        Some(last) => format!("{} to {last}", assessment.release),
+        None => assessment.release.to_string(),
+    };
     match &given.release_source {
         ReleaseSource::Flag => format!("Kafka {release}"),
         ReleaseSource::File(place) => format!("Kafka {release} (from {place})"),
@@ -129,9 +136,13 @@ pub(crate) fn losses(assessment: &Assessment, given: &Given, is_brief: bool) -> 
     out += &returned;
     let unknown = if is_brief { losses.unknown.clone() } else { losses.not_given() };
     if !unknown.is_empty() {
-        let is_certain = given.settings.unread.is_empty() && unknown == losses.not_given();
+        let is_certain =
+            given.settings.unread.is_empty() && unknown == losses.not_given() && !losses.needs_dynamic_values;
         let reason = if is_certain { "Not given" } else { "Not certain" };
         out += &paragraph(&format!("{reason}, so not checked: {}.", unknown.join(", ")));
+    }
+    if losses.needs_dynamic_values && !is_brief {
+        out += &indented(DYNAMIC_VALUES, 2);
     }
     out + &unread(given)
 }

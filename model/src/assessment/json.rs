@@ -52,6 +52,7 @@ fn release(assessment: &Assessment) -> Value {
         assessment.assumptions().iter().map(|(protocol, text)| format!("{protocol}: {text}")).collect();
     json!({
         "release": assessment.release.to_string(),
+        "later_patches": assessment.later_patches.iter().map(ToString::to_string).collect::<Value>(),
         "permitted_losses": assessment.losses.permitted,
         "unknown_settings": assessment.losses.unknown,
         "findings": entries(Group::Findings),

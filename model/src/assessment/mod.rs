@@ -16,7 +16,7 @@ use fencepost_fixtures::variants::{Harm, KafkaRelease};
 
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
-use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings};
+use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings, Version, oldest_line};
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
@@ -26,6 +26,8 @@ pub(crate) struct Given {
     /// True if the user gave no setting at all.
     pub(crate) is_empty: bool,
     pub(crate) release_source: ReleaseSource,
+    /// What the user's versions may mean. A report on the first release of one covers its later patches too.
+    pub(crate) versions: Vec<Version>,
 }
 
 /// Where the release of a report comes from.
@@ -132,6 +134,8 @@ impl Entry {
 
 pub(crate) struct Assessment {
     pub(crate) release: KafkaRelease,
+    /// The later patches that the user may run instead. A bug counts if any of these releases has it.
+    later_patches: Vec<KafkaRelease>,
     /// The release from which the cluster is upgraded. Without an upgrade, it is the same.
     installed: KafkaRelease,
     /// The findings by rank, then Kafka's history and the known limits. Every assessment has the same, in the same order.
@@ -149,23 +153,34 @@ impl Assessment {
         let is_possible = |condition: &'static str| {
             given.settings.check(condition, Effect::Permits, release).is_some_and(|check| check.is_possible())
         };
+        let version = given.versions.iter().find(|version| version.first == release);
+        let later_patches = version.map(|version| version.later.clone()).unwrap_or_default();
+        let in_any_patch = |presence: &dyn Fn(KafkaRelease) -> Presence| {
+            let all = std::iter::once(release).chain(later_patches.iter().copied()).map(presence);
+            let rank = |presence: &Presence| match presence {
+                Presence::Present(_) => 0,
+                Presence::Unknown(_) => 1,
+                Presence::Absent(..) => 2,
+            };
+            all.min_by_key(rank).expect("there is a release")
+        };
         let mut entries = Vec::new();
         for bug in Known::all().filter(|bug| is_wanted(*bug)) {
             let mut returns = Returns::default();
             let (name, impact, harm, presence, by_bounds) = match bug {
                 Known::Finding(finding) => {
                     let presence = early_access(finding, release, &is_possible);
-                    let presence = presence.unwrap_or_else(|| Presence::of(finding, release));
+                    let presence = presence.unwrap_or_else(|| in_any_patch(&|patch| Presence::of(finding, patch)));
                     (finding.name, finding.impact, finding.harm, presence, given.lacks_bounds_of(finding))
                 }
                 Known::Fixed(fixed) => {
                     returns = given.settings.returns(fixed, release);
-                    let presence = of_fixed(fixed, release, !returns.met.is_empty());
+                    let presence = in_any_patch(&|patch| of_fixed(fixed, patch, !returns.met.is_empty()));
                     (fixed.id.as_str(), fixed.impact.as_str(), fixed.harm, presence, false)
                 }
                 Known::Limit(limit, _) => {
                     let Some(report) = &limit.report else { continue };
-                    let presence = Presence::of_limit(&report.name, &report.features, release);
+                    let presence = in_any_patch(&|patch| Presence::of_limit(&report.name, &report.features, patch));
                     (report.name.as_str(), report.impact.as_str(), report.harm, presence, false)
                 }
             };
@@ -190,7 +205,7 @@ impl Assessment {
         {
             loss.action = action;
         }
-        Self { release, installed, entries, losses }
+        Self { release, later_patches, installed, entries, losses }
     }
 
     /// Each bug in this release and in the other.
@@ -262,13 +277,15 @@ impl Assessment {
 }
 
 impl Given {
-    /// Returns the releases of `--release`, or else the oldest one in the files, or else the latest.
-    pub(crate) fn choose_releases(&mut self, named: Vec<KafkaRelease>) -> Result<Vec<KafkaRelease>, String> {
-        let (mut chosen, mut source) = match self.settings.releases.iter().min() {
+    /// Returns the releases of `--release`, or else the oldest line in the files, or else the latest.
+    pub(crate) fn choose_releases(&mut self, named: Vec<Version>) -> Result<Vec<KafkaRelease>, String> {
+        let (versions, mut source) = match oldest_line(&self.settings.versions) {
             _ if !named.is_empty() => (named, ReleaseSource::Flag),
-            Some((oldest, place)) => (vec![*oldest], ReleaseSource::File(place.clone())),
-            None => (vec![KafkaRelease::latest()], ReleaseSource::Assumed),
+            Some((oldest, place)) => (vec![oldest], ReleaseSource::File(place.to_owned())),
+            None => (vec![Version::exactly(KafkaRelease::latest())], ReleaseSource::Assumed),
         };
+        let mut chosen: Vec<_> = versions.iter().map(|version| version.first).collect();
+        self.versions = versions;
         let (last, mode) = (Mode::last_with_zookeeper(), &self.settings.mode);
         if let Some(place) = mode.zookeeper().filter(|_| !chosen.iter().copied().any(Mode::supports_zookeeper)) {
             let problem = format!("{place} points to ZooKeeper, but Kafka {} has no ZooKeeper mode", chosen[0]);
@@ -287,7 +304,8 @@ impl Given {
         }
         self.release_source = source;
         let is_chosen = |release: KafkaRelease| chosen.iter().any(|own| own.shares_branch(release));
-        if let Some((other, place)) = self.settings.releases.iter().find(|(release, _)| !is_chosen(*release)) {
+        if let Some(mention) = self.settings.versions.iter().find(|mention| !is_chosen(mention.version.first)) {
+            let (place, other) = (&mention.place, mention.version.first);
             let warning = format!("{place} names Kafka {other}, but this report is for {}; see --release", chosen[0]);
             self.settings.warnings.push(warning);
         }

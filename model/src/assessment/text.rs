@@ -8,19 +8,20 @@ use fencepost_core::registry::release::closest;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 
 use super::actions;
 use super::{Assessment, Entry, Given, Group, assumption};
 use crate::bugs::{Known, Outcome, runs};
 use crate::render::bug;
 use crate::render::check::paragraph;
-use crate::settings::{Check, Effect};
+use crate::settings::{Check, Effect, Mode};
 
 /// The size of a summary.
 const LINES: usize = 40;
 pub(super) const COLUMNS: usize = 100;
 const BRIEF_NAMES: usize = 4;
+const SHARED_FEATURES: &str = "In features that both releases have";
 
 /// A heading, and the bugs under it with the release that has them.
 struct List<'a> {
@@ -94,13 +95,10 @@ pub(crate) fn by_feature<'a>(
         let needed = entry.bug.features();
         let missing = old.missing_features().filter(|one| needed.contains(&one.id.as_str()));
         let heading = missing.max_by_key(|feature| feature.since).map(|one| format!("With {} ({})", one.title, one.id));
-        groups
-            .entry(heading.unwrap_or_else(|| "In features that both releases have".to_owned()))
-            .or_default()
-            .push(entry);
+        groups.entry(heading.unwrap_or_else(|| SHARED_FEATURES.to_owned())).or_default().push(entry);
     }
     // No switch avoids these, so they come first.
-    groups.sort_by(|one, _, other, _| one.starts_with("With").cmp(&other.starts_with("With")));
+    groups.sort_by_key(|heading, _| heading != SHARED_FEATURES);
     groups
 }
 
@@ -303,17 +301,19 @@ fn settings(assessments: &[Assessment], given: &Given, is_brief: bool) -> String
             out += &paragraph(&format!("{}: you have {reason}", names.join(", ")));
         }
     }
-    let is_inherited =
-        |check: &Check| check.is_of_topics() && !check.values.iter().all(|value| value.ends_with("(--set)"));
+    let is_inherited = |check: &Check| check.is_of_topics() && given.settings.has_topics();
     let deciding = || ruled_out.values().flat_map(|entry| Check::ruling_out(&entry.checks));
     if deciding().any(is_inherited) {
-        out += &paragraph(if given.settings.has_topics() {
-            "This holds for the topics in your files. Kafka's internal topics are always compacted."
-        } else {
-            "A topic can override a broker's setting, and Kafka's internal topics are always compacted. Add the output of `kafka-topics.sh --describe` with --config."
-        });
+        out += &paragraph("This holds for the topics in your files. Kafka's internal topics are always compacted.");
     } else if deciding().any(|check| check.setting == "cleanup.policy") {
         out += &paragraph("This holds for your own topics. Kafka's internal topics are always compacted.");
+    }
+    let remaining = assessments.iter().flat_map(|one| &one.entries).filter(|entry| entry.applies());
+    let undecided = remaining.flat_map(|entry| &entry.checks);
+    let undecided = undecided.filter(|check| check.effect == Effect::RulesOut && check.needs_dynamic_values);
+    let undecided: Vec<_> = undecided.map(|check| check.setting).collect::<IndexSet<_>>().into_iter().collect();
+    if !undecided.is_empty() && !is_brief {
+        out += &paragraph(&format!("Your files do not settle {}. {}", undecided.join(", "), actions::DYNAMIC_VALUES));
     }
     let files: Vec<_> = given.settings.files.iter().map(|(file, kinds)| format!("{file} ({kinds})")).collect();
     if !files.is_empty() && !is_brief {
@@ -350,8 +350,8 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
         let _ = writeln!(out, "{}", fencepost_fixtures::program::wrap(&sentence, COLUMNS).join("\n"));
     }
     if is_brief && !assumptions.is_empty() {
-        let zookeeper = assumptions.iter().any(|(_, text)| text.contains("ZooKeeper"));
-        let example = if zookeeper { ": ZooKeeper's controller is not modelled" } else { "" };
+        let has_zookeeper = Mode::supports_zookeeper(release);
+        let example = if has_zookeeper { ": ZooKeeper's controller is not modelled" } else { "" };
         let _ = writeln!(out, "The models make assumptions for {release}{example}.");
     } else if !assumptions.is_empty() {
         let _ = writeln!(out, "Assumptions for Kafka {release}:");

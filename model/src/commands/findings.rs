@@ -21,7 +21,7 @@ use crate::bugs::{Known, Match};
 use crate::embedded::Model;
 use crate::render::unmodelled::mentions;
 use crate::route::kafka_bugs_named;
-use crate::settings::Setting;
+use crate::settings::{Setting, Version};
 
 /// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
 const MAX_FILE_MIB: u64 = 256;
@@ -162,7 +162,7 @@ impl Arguments {
         Ok((matches, mentioned.unwrap_or_default()))
     }
 
-    fn releases(&self) -> Result<Vec<KafkaRelease>, CliError> {
+    fn releases(&self) -> Result<Vec<Version>, CliError> {
         let latest = KafkaRelease::latest();
         let named = |name: &String| {
             if let Some(release) = KafkaRelease::of_vendor(name) {
@@ -180,7 +180,7 @@ impl Arguments {
                 "`{name}` is not a Kafka release that fencepost knows; the latest is {}\n{hint}",
                 latest.minor()
             );
-            KafkaRelease::named(name).ok_or(CliError::Invalid(unknown))
+            Version::named(name).ok_or(CliError::Invalid(unknown))
         };
         match self.release.len() {
             0..=2 => self.release.iter().map(named).collect(),

@@ -55,7 +55,7 @@ pub(super) fn release_of_image(image: &str) -> Option<String> {
         return None;
     }
     if repository.contains("confluent") || repository.contains("cp-") {
-        return KafkaRelease::of_confluent(version).map(|release| release.to_string());
+        return KafkaRelease::of_confluent(version).map(|_| format!("cp-{version}"));
     }
     Some(version.to_owned())
 }

@@ -6,8 +6,9 @@ use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 
+use super::precedence::{Certainty, Possible};
 use super::table::{Scope, Setting, version};
-use super::{Possible, Settings, Value};
+use super::{Settings, Value};
 
 /// A report names at most this many places that have one value.
 const NAMED_SOURCES: usize = 3;
@@ -51,6 +52,9 @@ pub(crate) struct Check {
     pub(super) meeting: Vec<String>,
     #[serde(skip)]
     pub(super) is_partly_unknown: bool,
+    /// True if the brokers' dynamic values would decide it.
+    #[serde(skip)]
+    pub(crate) needs_dynamic_values: bool,
     /// Kafka's default, if that meets it and may be the user's value.
     #[serde(skip)]
     pub(super) unsafe_default: Option<String>,
@@ -97,22 +101,22 @@ impl Settings {
         };
         // This rejects an invalid condition even if the user has no value.
         let default_meets = meets(default, other.and_then(|other| other.default(release)).unwrap_or(default));
-        let all = self.values(setting, release);
-        let limits = self.values(other.unwrap_or(setting), release);
+        let all = self.applying(setting, release);
+        let other_limits = other.map(|other| self.applying(other, release));
+        let limits = other_limits.as_ref().unwrap_or(&all);
         let known = |value: &Value| value.text.clone().expect("a possible value is known");
-        let may_be_overridden = self.may_be_overridden(setting);
+        let needed = if effect == Effect::RulesOut { Certainty::Certain } else { Certainty::Assumed };
         let decide = |(own, limits): (&Possible, &Possible)| {
             let limit = known(limits.values.first()?);
             let is_met = own.values.iter().all(|value| meets(&known(value), &limit));
-            (!is_met || own.is_complete && !may_be_overridden).then_some(is_met)
+            (!is_met || own.certainty >= needed).then_some(is_met)
         };
-        let each: Vec<_> = all.iter().zip(&limits).map(decide).collect();
+        let each: Vec<_> = all.iter().zip(limits).map(decide).collect();
         let met =
             if each.contains(&Some(false)) { Some(false) } else { each.iter().all(Option::is_some).then_some(true) };
         let own = || all.iter().flat_map(|one| &one.values);
-        let other_limits = if other.is_some() { limits.as_slice() } else { &[] };
-        let of_limits = other_limits.iter().flat_map(|one| &one.values);
-        let is_partly_unknown = all.iter().any(|one| !one.is_complete);
+        let of_limits = other_limits.iter().flatten().flat_map(|one| &one.values);
+        let certainty = all.iter().map(|one| one.certainty).min().expect("there is a topic, a client or the nodes");
         // Nobody leaves the replication factor to Kafka's default.
         let is_usual = default_meets && setting.name != "replication.factor";
         let in_words = || format!("{} (Kafka's default; yours is unknown)", setting.describe(setting.name, default));
@@ -127,8 +131,9 @@ impl Settings {
             met: if effect == Effect::None { None } else { met },
             values: described(setting, own().chain(of_limits)),
             meeting: described(setting, own().filter(|value| meets(&known(value), default))),
-            is_partly_unknown: is_partly_unknown || may_be_overridden,
-            unsafe_default: (is_usual && is_partly_unknown).then(in_words),
+            is_partly_unknown: certainty < Certainty::Assumed,
+            needs_dynamic_values: met.is_none() && certainty != Certainty::Unknown && self.unread.is_empty(),
+            unsafe_default: (is_usual && certainty == Certainty::Unknown).then(in_words),
             is_met_by_default: is_usual && met.is_none(),
             scope: setting.scope,
             each,

@@ -5,10 +5,8 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use serde::Serialize;
 
-use super::minimum::{MINIMUM, WITHOUT_ELR};
+use super::minimum::{ELR, MINIMUM, WITHOUT_ELR};
 use super::{Effect, Settings};
-
-const ELR: &str = "eligible.leader.replicas.version";
 
 struct Kind {
     condition: &'static str,
@@ -77,6 +75,8 @@ pub(crate) struct Losses {
     pub(crate) unknown: Vec<&'static str>,
     /// The advice for a minimum that is safe in the user's files, but that ELR can override.
     pub(crate) doubt: Option<String>,
+    /// True if the brokers' dynamic values would decide an unknown setting.
+    pub(crate) needs_dynamic_values: bool,
 }
 
 impl Losses {
@@ -102,6 +102,7 @@ impl Settings {
     /// because an upgrade keeps the levels of features.
     pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> Losses {
         let (mut losses, mut unknown, mut doubt) = (Vec::new(), Vec::new(), None);
+        let mut needs_dynamic_values = false;
         for Kind { condition, action, harm, example } in KINDS {
             let is_cluster_wide = condition.starts_with(MINIMUM) && self.may_have_elr(release, installed);
             let action = match condition {
@@ -139,10 +140,11 @@ impl Settings {
                 unknown.push(MINIMUM);
                 doubt = Some(self.check_minimum(release));
             } else if check.is_partly_unknown {
+                needs_dynamic_values |= check.needs_dynamic_values;
                 unknown.push(check.setting);
             }
         }
-        Losses { permitted: losses, unknown, doubt }
+        Losses { permitted: losses, unknown, doubt, needs_dynamic_values }
     }
 }
 
@@ -164,7 +166,11 @@ mod tests {
     fn listed(head: &str, levels: [usize; 5], release: KafkaRelease) -> Vec<&'static str> {
         let mut settings = Settings::default();
         let lines = LINES.iter().zip(levels).map(|(lines, level)| lines[level]);
-        let text = format!("{head}\nnum.io.threads=8\n{}", lines.collect::<Vec<_>>().join("\n"));
+        let mut lines: Vec<_> = lines.collect();
+        // Kafka ignores a feature in a node's file.
+        let feature = format!("metadata.version=3.3\n{}", lines.pop().expect("a line"));
+        settings.read("features", feature.as_bytes()).expect("a valid file");
+        let text = format!("{head}\nnum.io.threads=8\n{}", lines.join("\n"));
         settings.read("file", text.as_bytes()).expect("a valid file");
         settings.losses(release, release).permitted.iter().map(|loss| loss.setting).collect()
     }

@@ -5,7 +5,7 @@
 use std::collections::HashSet;
 
 use super::compose::{Services, release_of_image};
-use super::syntax::{self, Content, Origin, Owner, Pair, Section};
+use super::syntax::{self, Content, Listing, Origin, Owner, Pair, Section};
 use super::tree::Node;
 
 /// The kinds of object that cannot change a setting.
@@ -82,15 +82,18 @@ impl<'a> Reader<'a> {
         if let Some(zookeeper) = object.get(&["spec", "zookeeper"]).filter(|_| !is_kraft) {
             pairs.push(Pair::new("zookeeper.connect", "", zookeeper.line, Origin::Unresolved));
         }
-        pairs.extend(part("metadataVersion").map(|version| self.pair("metadata.version", version)));
         self.content.sections.push(Section { owner: Owner::Node, pairs });
+        if let Some(version) = part("metadataVersion") {
+            let pairs = vec![self.pair("metadata.version", version)];
+            self.content.sections.push(Section { owner: Owner::Features, pairs });
+        }
     }
 
     fn topic(&mut self, object: &Node) {
         self.allow_only(object.get(&["spec"]), "topicName config replicas partitions");
         let name = object.text_at(&["spec", "topicName"]).or_else(|| object.text_at(&["metadata", "name"]));
         let name = name.filter(|name| self.spend(object.line, name.len()));
-        let owner = Owner::Topic(name.map_or_else(|| format!("in line {}", object.line), str::to_owned));
+        let owner = Owner::Topic(name.map_or_else(|| format!("in line {}", object.line), str::to_owned), Listing::Own);
         let mut pairs = self.pairs(object.get(&["spec", "config"]));
         pairs.extend(object.get(&["spec", "replicas"]).map(|replicas| self.pair("replication.factor", replicas)));
         self.content.sections.push(Section { owner, pairs });

@@ -8,9 +8,11 @@
 
 use fencepost_fixtures::variants::KafkaRelease;
 
+use super::syntax::Listing;
 use super::{Effect, Entity, Role, Setting, Settings};
 
 pub(super) const MINIMUM: &str = "min.insync.replicas";
+pub(super) const ELR: &str = "eligible.leader.replicas.version";
 pub(super) const WITHOUT_ELR: &str = "eligible.leader.replicas.version is 0";
 
 const TOOL: &str = "kafka-configs.sh --bootstrap-server BROKER --entity-type brokers --entity-default";
@@ -26,18 +28,27 @@ impl Settings {
         check.is_some_and(|check| check.met.map_or_else(|| installed.has("KIP-966"), |is_off| !is_off))
     }
 
-    /// True if the user gave a value that no cluster-wide one can override, or the cluster-wide one itself.
+    /// True if the user gave a value that no cluster-wide one can override, or an output that would show that one.
     pub(super) fn settles_minimum(&self) -> bool {
         let has_it = |entity: &Entity| entity.values.contains_key(MINIMUM);
-        [Role::CommandLine, Role::Cluster].into_iter().any(|role| self.with_role(role).any(has_it))
+        let is_merged = |topic: &Entity| topic.listings.iter().any(|one| matches!(one, Listing::Merged { .. }));
+        self.has_cluster_defaults()
+            || [Role::CommandLine, Role::Cluster].into_iter().any(|role| self.with_role(role).any(has_it))
             || self.entities.values().any(|node| node.is_running && has_it(node))
-            || self.has_topics() && self.with_role(Role::Topic).all(has_it)
+            || self.has_topics() && self.with_role(Role::Topic).all(|topic| has_it(topic) || is_merged(topic))
+    }
+
+    /// True for the minimum in a cluster with ELR, which rejects a value for a single broker.
+    pub(super) fn has_one_minimum(&self, setting: &Setting) -> bool {
+        let elr = Setting::named(ELR).expect("a known setting");
+        let levels = self.get(Role::CommandLine, "", elr).or_else(|| self.get(Role::Features, "", elr));
+        setting.name == MINIMUM && levels.is_some_and(|all| all.iter().all(|level| level.text.as_deref() == Some("1")))
     }
 
     /// The value for the whole cluster. It is at least 2, and lowers no node's value.
     fn wanted_minimum(&self, release: KafkaRelease) -> u64 {
         let given = self.get(Role::CommandLine, "", setting());
-        let values = given.unwrap_or_else(|| self.of_nodes(setting(), release, false).values);
+        let values = given.unwrap_or_else(|| self.of_unlisted_topics(setting(), release).values);
         values.iter().filter_map(|value| value.text.as_ref()?.parse().ok()).fold(2, u64::max)
     }
 

@@ -1,20 +1,17 @@
 //! Assigns the keys of a file to a broker, a topic or a client.
 
 use fencepost_fixtures::program::{Encoding, decode, properties};
-use fencepost_fixtures::variants::KafkaRelease;
 
 use super::compose::Services;
 use super::manifests::{Reader, is_among};
-use super::syntax::{self, Content, Origin, Owner, Pair, Refusal, Section, is_key, key_of_variable};
+use super::programs::{self, identify, role_of_node, value};
+use super::syntax::{self, Content, Listing, Origin, Owner, Pair, Refusal, Section, Weight, is_key};
 use super::table::{Kind, Scope, Setting};
+use super::versions::{Mention, Version};
 use super::{Entity, Role, Settings, Value, tree};
 
 /// A longer value in an error message could be a line that was joined by mistake.
 const LONGEST_QUOTED_VALUE: usize = 30;
-
-/// The first words of the settings that a topic can have.
-const OF_TOPICS: &str = "cleanup compression delete file flush follower index leader local max message min partitions \
-    preallocate remote replication retention segment unclean";
 
 const COMMANDS: &str = "\
 These commands print a cluster's settings in a form that --config reads:
@@ -29,11 +26,18 @@ impl Settings {
         self.mode.scan(file, &text);
         let mut content = content(file, &text, &mut self.services).map_err(|cause| format!("{cause}\n{COMMANDS}"))?;
         let mut sections = std::mem::take(&mut content.sections);
-        sections.iter_mut().flat_map(|section| &mut section.pairs).for_each(normalise);
-        for (line, version) in content.releases {
-            match KafkaRelease::named(&version) {
-                Some(release) => self.releases.push((release, format!("{file}:{line}"))),
-                None => self.warnings.push(format!("{file}:{line}: `{version}` is no release that fencepost knows")),
+        for section in &mut sections {
+            programs::normalise(&mut section.pairs);
+            content.unread.extend(programs::joined_files(section));
+        }
+        let is_of_features =
+            sections.iter().all(|section| !matches!(section.owner, Owner::Node | Owner::Service { .. }))
+                && sections.iter().any(|section| section.owner == Owner::Features);
+        for (line, name) in content.releases {
+            let place = format!("{file}:{line}");
+            match Version::named(&name) {
+                Some(version) => self.versions.push(Mention { version, place, is_of_features }),
+                None => self.warnings.push(format!("{place}: `{name}` is no release that fencepost knows")),
             }
         }
         let mut kinds = Vec::new();
@@ -43,24 +47,31 @@ impl Settings {
             let Some((role, name)) = self.holder_of(section, &place) else { continue };
             let Section { owner, pairs } = section;
             let is_client = matches!(role, Role::Consumer | Role::Producer | Role::Client);
-            let prefixed = pairs.iter().filter(|pair| is_client && has_unknown_prefix(&pair.key));
+            let prefixed = pairs.iter().filter(|pair| is_client && programs::has_unknown_prefix(&pair.key));
             content.unread.extend(prefixed.map(|pair| (pair.line, "a client's setting with a prefix".to_owned())));
             if matches!(role, Role::Combined | Role::Controller | Role::Part)
-                && let Some(line) = zookeeper_line(pairs)
+                && let Some(line) = programs::zookeeper_line(pairs)
             {
                 self.mode.prove(format!("{file}:{line}"));
             }
+            if role == Role::Consumer && programs::has_producer(pairs) {
+                self.entity(Role::Producer, &name);
+            }
             let entity = self.entity(role, &name);
+            entity.listings.push(if let Owner::Topic(_, listing) = owner { *listing } else { Listing::Own });
             let id = value(pairs, "node.id").or_else(|| value(pairs, "broker.id")).map(str::to_owned);
-            entity.id = if role == Role::Dynamic { Some(name.clone()) } else { id.or(entity.id.take()) };
+            entity.id = match owner {
+                Owner::Dynamic(id) | Owner::Running(id) => Some(id.clone()),
+                _ => id.or(entity.id.take()),
+            };
             entity.has_more |= !content.unread.is_empty();
-            entity.is_running = *owner == Owner::Running;
+            entity.is_running = matches!(owner, Owner::Running(_));
             if let Owner::Service { name, is_overriding } = owner {
                 entity.service = Some(name.clone());
                 // Without any variable, an image takes its own file.
                 entity.has_more |= pairs.is_empty() && !is_overriding;
             }
-            let topic = matches!(owner, Owner::Topic(_)).then(|| format!("topic {name}"));
+            let topic = matches!(owner, Owner::Topic(..)).then(|| format!("topic {name}"));
             self.add_all(&Holder { file, role, name: &name, place: &place, topic }, pairs)?;
             kinds.push(role.noun());
         }
@@ -83,16 +94,17 @@ impl Settings {
     fn holder_of(&self, Section { owner, pairs }: &Section, place: &str) -> Option<(Role, String)> {
         let role = match owner {
             Owner::Unnamed | Owner::Part if pairs.is_empty() => return None,
-            Owner::Topic(name) => return Some((Role::Topic, name.clone())),
+            Owner::Topic(name, _) => return Some((Role::Topic, name.clone())),
             Owner::Dynamic(id) => return Some((Role::Dynamic, id.clone())),
             Owner::Cluster => return Some((Role::Cluster, String::new())),
+            Owner::Features => return Some((Role::Features, String::new())),
             Owner::Service { name, is_overriding: true } if value(pairs, "process.roles").is_none() => {
                 let earlier = self.entities.iter().rfind(|(_, entity)| entity.service.as_ref() == Some(name));
                 return earlier.map(|(key, _)| key.clone());
             }
             Owner::Unnamed => identify(pairs),
             Owner::Part => identify(pairs).as_part(),
-            Owner::Node | Owner::Service { .. } | Owner::Running => role_of_node(pairs),
+            Owner::Node | Owner::Service { .. } | Owner::Running(_) => role_of_node(pairs),
             Owner::Group => Role::Override,
             Owner::Other | Owner::Unknown => Role::Other,
         };
@@ -137,11 +149,17 @@ impl Settings {
             matches!(role, Role::Consumer | Role::Producer | Role::Client),
             matches!(role, Role::Topic | Role::SomeTopics),
         );
+        let is_node = matches!(role, Role::Broker | Role::Controller | Role::Combined);
         let (role, name, own_name) = match setting.scope {
             // One file can have the settings of several programs.
             Scope::Consumer => (if role == Role::Consumer { role } else { Role::Client }, section, setting.name),
-            Scope::Producer => (Role::Producer, section, setting.name),
-            Scope::Feature => (Role::Cluster, "", setting.name),
+            Scope::Producer => (if role == Role::Client { role } else { Role::Producer }, section, setting.name),
+            Scope::Feature if is_node || is_client => {
+                self.warnings.push(format!("{place}: Kafka ignores `{key}` here; kafka-features.sh shows its value"));
+                self.ignored += 1;
+                return Ok(());
+            }
+            Scope::Feature => (Role::Features, "", setting.name),
             Scope::Topic(_) if is_topic => (role, name, setting.name),
             _ if is_client || is_topic => {
                 self.ignored += 1;
@@ -152,10 +170,6 @@ impl Settings {
         if key != own_name {
             self.warnings.push(format!("{place}: Kafka ignores `{key}` here; the name is `{own_name}`"));
             self.ignored += 1;
-            return Ok(());
-        }
-        // A broker's printed default says nothing about the topics, as in a file that leaves it out.
-        if pair.origin == Origin::Default && !is_topic && setting.per_topic {
             return Ok(());
         }
         let text = match setting.parse(&pair.value).map_err(|allowed| unreadable(&place, setting, key, pair, &allowed))
@@ -169,10 +183,24 @@ impl Settings {
             Err(error) => return Err(error),
         };
         let source = if role == Role::Topic { holder.topic.clone().unwrap_or(place) } else { place };
+        let is_misplaced = is_node && matches!(setting.scope, Scope::Consumer | Scope::Producer);
+        let weight = if is_misplaced { Weight::MayBeIgnored } else { pair.weight };
+        let value = Value { name: own_name, text, source, section: section.to_owned(), origin: pair.origin, weight };
+        if pair.origin == Origin::Cluster && role != Role::Cluster {
+            let values = self.entity(Role::Cluster, "").values.entry(setting.name).or_default();
+            if values.iter().all(|other| other.text != value.text) {
+                values.push(Value {
+                    name: setting.broker_name(),
+                    source: format!("{file}:{}", pair.line),
+                    ..value.clone()
+                });
+            }
+        }
         let values = self.entity(role, name).values.entry(setting.name).or_default();
-        // Within a section, the last line counts.
-        values.pop_if(|value| value.section == section);
-        values.push(Value { name: own_name, text, source, section: section.to_owned() });
+        values
+            .retain(|other| (other.weight, weight) != (Weight::Replaces, Weight::Replaces) || other.section != section);
+        values.extend((weight == Weight::MayBeIgnored).then(|| Value { text: None, ..value.clone() }));
+        values.push(value);
         Ok(())
     }
 }
@@ -258,87 +286,4 @@ fn unreadable(place: &str, setting: &Setting, key: &str, pair: &Pair, allowed: &
         _ => properties::first_invisible(&pair.value).map(|name| format!("; the value has {name}")).unwrap_or_default(),
     };
     format!("{place}: cannot read the value{value} of {key}; allowed: {allowed}{hint}")
-}
-
-fn value<'a>(pairs: &'a [Pair], key: &str) -> Option<&'a str> {
-    pairs.iter().rfind(|pair| pair.key == key).map(|pair| pair.value.as_str())
-}
-
-/// The line that shows that a node's cluster has brokers in `ZooKeeper` mode.
-fn zookeeper_line(pairs: &[Pair]) -> Option<usize> {
-    // A node with roles runs KRaft. Its address is a leftover, which Kafka 4 ignores, unless a migration is under way.
-    let is_migrating = value(pairs, "zookeeper.metadata.migration.enable") == Some("true");
-    if value(pairs, "process.roles").is_some_and(|roles| !roles.is_empty()) && !is_migrating {
-        return None;
-    }
-    let address = pairs.iter().rfind(|pair| pair.key == "zookeeper.connect")?;
-    (address.origin == Origin::Unresolved || !matches!(address.value.as_str(), "" | "null")).then_some(address.line)
-}
-
-fn role_of_node(pairs: &[Pair]) -> Role {
-    match value(pairs, "process.roles").map(str::trim) {
-        Some("broker") => Role::Broker,
-        Some("controller") => Role::Controller,
-        _ => Role::Combined,
-    }
-}
-
-/// True for a key such as `east.consumer.client.rack`, which another program passes to one of its clients.
-fn has_unknown_prefix(key: &str) -> bool {
-    let mut ends = key.match_indices('.').filter_map(|(at, _)| Setting::named(&key[at + 1..]));
-    ends.any(|setting| matches!(setting.scope, Scope::Consumer | Scope::Producer))
-}
-
-/// Removes the prefixes of Kafka Connect, Kafka Streams and container images from a key.
-fn normalise(pair: &mut Pair) {
-    if let Some(key) = key_of_variable(&pair.key) {
-        pair.key = key;
-        pair.value = pair.value.trim_matches(['"', '\'']).to_owned();
-    }
-    // librdkafka's name.
-    if pair.key == "request.required.acks" {
-        "acks".clone_into(&mut pair.key);
-    }
-    for prefix in ["main.consumer.", "consumer.override.", "producer.override.", "consumer.", "producer."] {
-        let is_of_client = |key: &&str| {
-            Setting::named(key).is_some_and(|known| matches!(known.scope, Scope::Consumer | Scope::Producer))
-        };
-        if let Some(key) = pair.key.strip_prefix(prefix).filter(is_of_client) {
-            pair.key = key.to_owned();
-        }
-    }
-}
-
-/// Decides by its keys which program a properties file is for.
-fn identify(pairs: &[Pair]) -> Role {
-    let has = |keys: &[&str]| keys.iter().any(|key| value(pairs, key).is_some());
-    let known = || pairs.iter().filter_map(|pair| Some((pair.key.as_str(), Setting::named(&pair.key)?)));
-    let has_scope = |scope: Scope| known().any(|(_, setting)| setting.scope == scope);
-    let is_consumer = has_scope(Scope::Consumer) || has(&["group.id", "key.deserializer", "value.deserializer"]);
-    // MirrorMaker and connectors have an address for each cluster.
-    let has_addresses = pairs.iter().any(|pair| pair.key.ends_with(".bootstrap.servers"));
-    let is_client = has(&["bootstrap.servers", "connector.class"])
-        || has_addresses && has(&["clusters"])
-        || is_consumer && has(&["zookeeper.connect"]);
-    // Every node's file has one of these, so a file without them is only a part.
-    if has(&["node.id", "broker.id", "process.roles"]) || has(&["zookeeper.connect"]) && !is_client {
-        return role_of_node(pairs);
-    }
-    let is_of_topic = known().any(|(key, setting)| key != setting.broker_name());
-    let has_default_for_topics = known().any(|(_, setting)| matches!(setting.scope, Scope::Topic(_))) && !is_of_topic;
-    let is_of_server =
-        has_scope(Scope::Broker) || has_default_for_topics || known().any(|(key, setting)| key != setting.name);
-    match () {
-        () if is_of_server && !is_client => Role::Part,
-        () if is_consumer => Role::Consumer,
-        () if has_scope(Scope::Producer) || has(&["key.serializer", "value.serializer"]) => Role::Producer,
-        () if is_client => Role::Client,
-        () if is_of_topic && pairs.iter().all(|pair| is_among(pair.key.split('.').next().unwrap_or(""), OF_TOPICS)) => {
-            Role::Topic
-        }
-        // Its values can be those of some topics, but it does not describe them all.
-        () if is_of_topic && !has_addresses => Role::SomeTopics,
-        () if has_scope(Scope::Feature) => Role::Cluster,
-        () => Role::Other,
-    }
 }

@@ -15,6 +15,7 @@ pub(super) struct Pair {
     pub(super) value: String,
     pub(super) line: usize,
     pub(super) origin: Origin,
+    pub(super) weight: Weight,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -22,15 +23,52 @@ pub(super) enum Origin {
     Plain,
     /// A backslash has joined several lines. One of them may be a password, so no message may quote the value.
     Joined,
-    /// A running broker has printed Kafka's default.
-    Default,
     /// Another tool supplies the value.
     Unresolved,
+    /// Kafka's default.
+    Default,
+    /// A broker has printed the cluster's dynamic default.
+    Cluster,
+    /// A broker has printed a value of its own for a topic.
+    Broker,
+    /// `kafka-topics.sh` has printed it, and does not say whether the topic has inherited it.
+    Merged,
+}
+
+impl Origin {
+    /// True if a topic with this value has not inherited it.
+    pub(super) fn is_own(self) -> bool {
+        matches!(self, Self::Plain | Self::Joined | Self::Unresolved)
+    }
+}
+
+/// What a value means for the other values of its key in one section.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Weight {
+    /// The last line counts.
+    Replaces,
+    /// Any of them may apply.
+    Competes,
+    /// Its program may not read this key, so the value can keep a bug but never rule it out.
+    MayBeIgnored,
+}
+
+/// The form in which a file describes a topic.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Listing {
+    /// All of its own values, and no others.
+    Own,
+    /// Every value, with its source.
+    All,
+    /// The values that are not Kafka's default, and the replicas of all but `unlisted` partitions.
+    Merged { unlisted: usize },
+    /// Only the replicas of some partitions.
+    Replicas,
 }
 
 impl Pair {
     pub(super) fn new(key: &str, value: &str, line: usize, origin: Origin) -> Self {
-        Self { key: key.to_owned(), value: value.to_owned(), line, origin }
+        Self { key: key.to_owned(), value: value.to_owned(), line, origin, weight: Weight::Replaces }
     }
 
     /// For a format whose tool replaces variables.
@@ -57,13 +95,14 @@ pub(super) enum Owner {
     },
     /// A group, whose settings override the brokers' for itself.
     Group,
-    Topic(String),
+    Topic(String, Listing),
     /// The dynamic settings of the node with this id.
     Dynamic(String),
-    /// All settings of a running broker.
-    Running,
-    /// The dynamic defaults of all brokers, and the features.
+    /// All settings of the running broker with this id.
+    Running(String),
+    /// The dynamic defaults of all brokers.
     Cluster,
+    Features,
     /// A user, a client's quota or a logger.
     Other,
     /// Another kind of entity in a tool's output.
@@ -73,6 +112,28 @@ pub(super) enum Owner {
 pub(super) struct Section {
     pub(super) owner: Owner,
     pub(super) pairs: Vec<Pair>,
+}
+
+impl Section {
+    /// Adds the line of a partition to its topic's section. Returns any other section.
+    fn absorb(&mut self, next: Self) -> Option<Self> {
+        let (Owner::Topic(name, listing), Owner::Topic(other, Listing::Replicas)) = (&mut self.owner, &next.owner)
+        else {
+            return Some(next);
+        };
+        match listing {
+            _ if name != other => return Some(next),
+            Listing::Merged { unlisted } => *unlisted = unlisted.saturating_sub(1),
+            Listing::Replicas => {}
+            Listing::Own | Listing::All => return Some(next),
+        }
+        for pair in next.pairs {
+            if !self.pairs.iter().any(|own| (&own.key, &own.value) == (&pair.key, &pair.value)) {
+                self.pairs.push(pair);
+            }
+        }
+        None
+    }
 }
 
 /// What a file says.
@@ -173,17 +234,27 @@ pub(super) fn content(text: &str) -> Result<Content, Refusal> {
             {
                 content.name_release(line, version);
             }
-            sections.push(section);
+            let last = sections.last_mut().expect("there is a first section");
+            if let Some(section) = last.absorb(section) {
+                sections.push(section);
+            }
             continue;
         }
-        let pairs = &mut sections.last_mut().expect("there is a first section").pairs;
+        let Section { owner, pairs } = sections.last_mut().expect("there is a first section");
         if let Some((setting, rest)) = start.split_once(" sensitive=") {
             let (key, value) = setting.split_once('=').unwrap_or((setting, "null"));
             // `null` is unset, or hidden.
             let value = if value == "null" { "" } else { value };
             // The first synonym is the one in force.
-            let is_default = rest.contains("synonyms={DEFAULT_CONFIG:");
-            pairs.push(Pair::new(key, value, line, if is_default { Origin::Default } else { Origin::Plain }));
+            let source = rest.split_once("synonyms={").and_then(|(_, all)| all.split_once(':')).map(|(first, _)| first);
+            let origin = match source {
+                Some("DEFAULT_CONFIG") => Origin::Default,
+                Some("DYNAMIC_DEFAULT_BROKER_CONFIG") => Origin::Cluster,
+                Some("DYNAMIC_TOPIC_CONFIG") => Origin::Plain,
+                _ if matches!(owner, Owner::Topic(_, Listing::All)) => Origin::Broker,
+                _ => Origin::Plain,
+            };
+            pairs.push(Pair::new(key, value, line, origin));
             continue;
         }
         if whole.text.starts_with("export KAFKA_") {
@@ -195,7 +266,7 @@ pub(super) fn content(text: &str) -> Result<Content, Refusal> {
         let is_foreign = pair.key.contains(['"', '(', '{', '}', '<', ';']);
         let has_separator =
             whole.text.get(pair.key.len()..).is_some_and(|rest| rest.trim_start().starts_with(['=', ':']));
-        if is_foreign || pair.key.contains(['/', '$']) || !(has_separator || is_key(&pair.key)) {
+        if is_foreign || pair.key.is_empty() || pair.key.contains(['/', '$']) || !(has_separator || is_key(&pair.key)) {
             content.skip(line, "a line that is no setting");
         }
         foreign.extend(is_foreign.then_some(line));
@@ -215,14 +286,26 @@ fn heading(text: &str, line: usize) -> Option<Section> {
     let pair = |key: &str, value: &str| Pair::new(key, value, line, Origin::Plain);
     let column = |name| column(text, name);
     if text.starts_with("Topic:") {
-        let factor = column("ReplicationFactor:").map(|factor| pair("replication.factor", factor));
-        let configs = text.split_once("Configs:").map(|(_, list)| listed(list, line)).unwrap_or_default();
-        let owner = Owner::Topic(column("Topic:")?.to_owned());
-        return Some(Section { owner, pairs: factor.into_iter().chain(configs).collect() });
+        let name = column("Topic:")?.to_owned();
+        let factor = |count: &str| Pair {
+            weight: Weight::Competes,
+            ..Pair::new("replication.factor", count, line, Origin::Merged)
+        };
+        if column("Partition:").is_some() {
+            // `ReplicationFactor` counts only the replicas of partition 0.
+            let count = column("Replicas:").map(|replicas| factor(&replicas.split(',').count().to_string()));
+            return Some(Section { owner: Owner::Topic(name, Listing::Replicas), pairs: Vec::from_iter(count) });
+        }
+        let unlisted =
+            column("PartitionCount:").and_then(|count| count.parse().ok()).filter(|count| *count > 1).unwrap_or(0);
+        let configs =
+            text.split_once("Configs:").map(|(_, list)| listed(list, line, Origin::Merged)).unwrap_or_default();
+        let pairs = column("ReplicationFactor:").map(factor).into_iter().chain(configs).collect();
+        return Some(Section { owner: Owner::Topic(name, Listing::Merged { unlisted }), pairs });
     }
     if text.starts_with("Feature:") {
         return Some(Section {
-            owner: Owner::Cluster,
+            owner: Owner::Features,
             pairs: vec![pair(column("Feature:")?, column("FinalizedVersionLevel:")?)],
         });
     }
@@ -233,9 +316,9 @@ fn heading(text: &str, line: usize) -> Option<Section> {
     let (kind, name) = entity.split_once(' ').unwrap_or((entity, ""));
     let name = name.trim_matches('\'').to_owned();
     let owner = match kind {
-        "topic" | "topics" => Owner::Topic(name),
+        "topic" | "topics" => Owner::Topic(name, if start.starts_with("All") { Listing::All } else { Listing::Own }),
         "broker" | "brokers" if start.starts_with("Default") || name.contains("default") => Owner::Cluster,
-        "broker" | "brokers" if start.starts_with("All") => Owner::Running,
+        "broker" | "brokers" if start.starts_with("All") => Owner::Running(name),
         "broker" | "brokers" => Owner::Dynamic(name),
         "group" | "groups" => Owner::Group,
         _ if ["user", "client", "broker-logger", "ip", "the"].iter().any(|known| kind.starts_with(known)) => {
@@ -243,15 +326,15 @@ fn heading(text: &str, line: usize) -> Option<Section> {
         }
         _ => Owner::Unknown,
     };
-    Some(Section { owner, pairs: listed(list, line) })
+    Some(Section { owner, pairs: listed(list, line, Origin::Plain) })
 }
 
 /// Splits `a=1,b=2,3,c=4`, in which a value can have commas too.
-fn listed(list: &str, line: usize) -> Vec<Pair> {
+fn listed(list: &str, line: usize, origin: Origin) -> Vec<Pair> {
     let mut pairs: Vec<Pair> = Vec::new();
     for item in list.split('\t').find(|column| !column.trim().is_empty()).unwrap_or_default().trim().split(',') {
         match (item.split_once('='), pairs.last_mut()) {
-            (Some((key, value)), _) => pairs.push(Pair::new(key.trim(), value, line, Origin::Plain)),
+            (Some((key, value)), _) => pairs.push(Pair::new(key.trim(), value, line, origin)),
             (None, Some(pair)) => pair.value.extend([",", item]),
             (None, None) => {}
         }

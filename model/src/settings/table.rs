@@ -46,7 +46,9 @@ pub(crate) struct Setting {
     defaults: &'static [(&'static str, &'static str)],
     /// The release that removed it.
     until: Option<&'static str>,
-    reader: Reader,
+    pub(super) reader: Reader,
+    /// True if `kafka-configs.sh` can change it on running nodes, so that their files do not settle it.
+    pub(super) is_dynamic: bool,
     /// True if topics usually have their own value, so that the brokers' value says nothing about a cluster.
     pub(super) per_topic: bool,
     /// True if a release of fencepost has ignored the setting. A value that cannot be read is then unknown, and no error.
@@ -59,7 +61,23 @@ const fn setting(
     kind: Kind,
     defaults: &'static [(&'static str, &'static str)],
 ) -> Setting {
-    Setting { name, scope, kind, defaults, until: None, reader: Reader::Broker, per_topic: false, is_lenient: false }
+    let is_dynamic = matches!(scope, Scope::Topic(_));
+    Setting {
+        name,
+        scope,
+        kind,
+        defaults,
+        until: None,
+        reader: Reader::Broker,
+        is_dynamic,
+        per_topic: false,
+        is_lenient: false,
+    }
+}
+
+const fn dynamic(mut setting: Setting) -> Setting {
+    setting.is_dynamic = true;
+    setting
 }
 
 const fn lenient(mut setting: Setting) -> Setting {
@@ -80,6 +98,7 @@ pub(super) static SETTINGS: &[Setting] = {
     &[
         Setting {
             reader: Reader::Controller,
+            is_dynamic: false,
             per_topic: true,
             ..setting("replication.factor", Topic("default.replication.factor"), Number, &[("0.8", "1")])
         },
@@ -97,7 +116,7 @@ pub(super) static SETTINGS: &[Setting] = {
             ..lenient(setting("inter.broker.protocol.version", Broker, Version, &[("0.9", "")]))
         },
         lenient(setting("metadata.version", Feature, Version, &[("3.3", "")])),
-        lenient(setting("transaction.partition.verification.enable", Broker, Flag, &[("3.6", "true")])),
+        dynamic(lenient(setting("transaction.partition.verification.enable", Broker, Flag, &[("3.6", "true")]))),
         Setting {
             reader: Reader::Controller,
             ..setting(UNCLEAN, Topic(UNCLEAN), Flag, &[("0.8.2", "true"), ("0.11", "false")])
@@ -123,11 +142,16 @@ pub(super) static SETTINGS: &[Setting] = {
         setting("log.dirs", Broker, Paths, &[("0.8", "/tmp/kafka-logs")]),
         setting("min.compaction.lag.ms", Topic("log.cleaner.min.compaction.lag.ms"), Number, &[("0.10.1", "0")]),
         setting("log.cleaner.enable", Broker, Flag, &[("0.8.1", "false"), ("0.9.0.1", "true")]),
-        setting("log.cleaner.threads", Broker, Number, &[("0.8.1", "1")]),
-        setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8.1", "524288000"), ("0.9.0.1", "134217728")]),
-        setting("producer.id.expiration.ms", Broker, Number, &[("3.4", "86400000")]),
+        dynamic(setting("log.cleaner.threads", Broker, Number, &[("0.8.1", "1")])),
+        dynamic(setting(
+            "log.cleaner.dedupe.buffer.size",
+            Broker,
+            Number,
+            &[("0.8.1", "524288000"), ("0.9.0.1", "134217728")],
+        )),
+        dynamic(setting("producer.id.expiration.ms", Broker, Number, &[("3.4", "86400000")])),
         lenient(setting("remote.log.storage.system.enable", Broker, Flag, &[("3.0", "false")])),
-        lenient(setting("follower.fetch.last.tiered.offset.enable", Broker, Flag, &[("4.3", "false")])),
+        dynamic(lenient(setting("follower.fetch.last.tiered.offset.enable", Broker, Flag, &[("4.3", "false")]))),
         Setting {
             per_topic: true,
             ..lenient(setting("retention.bytes", Topic("log.retention.bytes"), Number, &[("0.8", "-1")]))
@@ -139,7 +163,7 @@ pub(super) static SETTINGS: &[Setting] = {
             Words(&["classic", "consumer", "share", "streams"]),
             &[("3.7", "classic"), ("4.0", "classic,consumer"), ("4.1", "classic,consumer,streams")],
         ),
-        setting("group.consumer.assignment.interval.ms", Broker, Number, &[("4.3", "1000")]),
+        dynamic(setting("group.consumer.assignment.interval.ms", Broker, Number, &[("4.3", "1000")])),
         // An upgraded cluster keeps its level, so files of settings never imply this default.
         setting("transaction.version", Feature, Number, &[("4.0", "2")]),
         setting("eligible.leader.replicas.version", Feature, Number, &[("4.0", "0"), ("4.1", "1")]),
@@ -193,11 +217,6 @@ impl Setting {
         let applies = |since: &str| KafkaRelease::named(since).expect("a known release") <= release;
         let default = self.defaults.iter().rfind(|(since, _)| applies(since)).map(|(_, value)| *value);
         if self.until.is_some_and(applies) { None } else { default }
-    }
-
-    pub(super) fn reader(&self, release: KafkaRelease) -> Reader {
-        // Without ELR, only the leader uses the minimum ISR.
-        if self.reader == Reader::Both && !release.has("KIP-966") { Reader::Broker } else { self.reader }
     }
 
     /// Returns the value in its one spelling, or the values that are allowed.

@@ -22,6 +22,9 @@ Dynamic configs for topic orders are:
 Dynamic configs for topic clicks are:
 ";
 
+/// The output of `kafka-configs.sh --describe --entity-type brokers` without any dynamic value.
+const BROKERS: &str = "Dynamic configs for broker 1 are:\nDefault configs for brokers in the cluster are:\n";
+
 /// Asserts whether the files are known to leave unclean elections off everywhere.
 fn elections_are_clean(folder: &Folder, flags: &str, expected: bool) {
     let entries = entries(folder, flags);
@@ -34,8 +37,14 @@ fn elections_are_clean(folder: &Folder, flags: &str, expected: bool) {
 fn the_options_of_tiered_storage_rule_out_their_findings() {
     let broker = "node.id=1\nprocess.roles=broker\nremote.log.storage.system.enable=true\n";
     let option = |value| format!("{broker}follower.fetch.last.tiered.offset.enable={value}\n");
-    let folder = folder(&[("default", broker), ("on", &option("true")), ("variable", &option("${SKIP}"))]);
-    for (file, status) in [("default", "ruled-out"), ("on", "applies"), ("variable", "applies")] {
+    let folder =
+        folder(&[("default", broker), ("on", &option("true")), ("variable", &option("${SKIP}")), ("dynamic", BROKERS)]);
+    for (file, status) in [
+        ("default --config dynamic", "ruled-out"),
+        ("default", "applies"),
+        ("on --config dynamic", "applies"),
+        ("variable --config dynamic", "applies"),
+    ] {
         statuses(&folder, &format!("--release 4.4 --config {file}"), &[("full-tier-stalls-follower", status)]);
     }
     for (bytes, status) in [("-1", "ruled-out"), ("1000", "applies")] {
@@ -171,7 +180,7 @@ fn a_setting_that_a_release_lacks_prevents_no_loss() {
 fn one_topic_or_client_is_enough_to_keep_a_finding() {
     let folder = folder(&[
         ("s", SERVER),
-        ("topics", TOPICS),
+        ("topics", &format!("{TOPICS}{BROKERS}")),
         (
             "zookeeper",
             "\x1b[1mConfigs\x1b[0m for topic 'state' are retention.ms=5,cleanup.policy=delete,compact,segment.ms=9\n",
@@ -213,13 +222,16 @@ fn a_broker_ignores_a_topics_name_for_a_setting() {
         ("wrong", "node.id=1\ncleanup.policy=delete\n"),
         ("right", "node.id=1\nlog.cleanup.policy=delete\n"),
         ("topics", TOPICS),
+        ("brokers", BROKERS),
     ]);
     expect(&folder, "findings --config wrong", 0, &["early-stamp: A", "wrong:2: Kafka ignores `cleanup.policy` here"]);
     // Compacted topics usually have their own policy, so only a list of topics shows that there are none.
     statuses(&folder, "--config right", &[("early-stamp", "applies")]);
+    // They can also inherit it from a dynamic value, which that list does not show.
+    expect(&folder, "findings --config right --config topics", 0, &["early-stamp: A", "do not settle"]);
     statuses(
         &folder,
-        "--config right --config topics",
+        "--config right --config topics --config brokers",
         &[("early-stamp", "ruled-out"), ("reopened-transaction", "applies")],
     );
 }
@@ -288,6 +300,40 @@ fn properties_are_latin_1_and_other_files_are_unicode() {
 }
 
 #[test]
+fn a_value_that_kafka_does_not_use_clears_no_loss() {
+    let all = "All configs for topic t are:\n  unclean.leader.election.enable=false sensitive=false \
+               synonyms={STATIC_BROKER_CONFIG:unclean.leader.election.enable=false}\n";
+    let unclean =
+        |id, roles, value| format!("node.id={id}\nprocess.roles={roles}\nunclean.leader.election.enable={value}\n");
+    let folder = folder(&[
+        ("controller", &unclean(1, "controller", true)),
+        ("broker", &unclean(2, "broker", false)),
+        ("joined", &(unclean(1, "controller", true) + "==> b <==\n" + &unclean(2, "broker", false))),
+        ("variable", &(unclean(1, "controller", true) + "KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE=false\n")),
+        ("all", all),
+        ("own", &all.replace("STATIC_BROKER", "DYNAMIC_TOPIC")),
+        (
+            "topics",
+            "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: unclean.leader.election.enable=false\n",
+        ),
+        ("feature", "node.id=1\neligible.leader.replicas.version=0\n"),
+    ]);
+    for (files, is_listed) in [
+        ("controller --config broker --config all", true),
+        ("controller --config broker --config topics", true),
+        ("controller --config broker --config own", false),
+        ("joined", true),
+        ("variable", true),
+    ] {
+        expect(&folder, &format!("findings lost-ack --config {files} --json r.json"), 0, &[]);
+        let losses = folder.report()["releases"][0]["permitted_losses"].to_string();
+        assert_eq!(losses.contains("unclean.leader.election.enable=true ("), is_listed, "{files}");
+    }
+    expect(&folder, "findings --config joined", 0, &["a second node.id"]);
+    expect(&folder, "findings --config feature", 0, &["minimum-raised: ", "feature:2: Kafka ignores"]);
+}
+
+#[test]
 fn set_takes_kafkas_names_and_the_models_bounds() {
     let (folder, flags) = (
         Folder::new(),
@@ -313,6 +359,7 @@ fn with_elr_only_the_running_cluster_clears_the_minimum() {
         ("running", &format!("All configs for broker 1 are:\n{}", line(2))),
         ("own", "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n"),
         ("inherited", TOPICS),
+        ("none", BROKERS),
     ]);
     for (flags, expected) in [
         ("--release 4.4", "unknown"),
@@ -322,6 +369,7 @@ fn with_elr_only_the_running_cluster_clears_the_minimum() {
         ("--release 3.9.2 --release 4.4 --set eligible.leader.replicas.version=1", "unknown"),
         ("--release 4.4 --config one", "permitted"),
         ("--release 4.4 --config two", "safe"),
+        ("--release 4.4 --config none", "safe"),
         ("--release 4.4 --config running", "safe"),
         ("--release 4.4 --config own", "safe"),
         ("--release 4.4 --set min.insync.replicas=2", "safe"),

@@ -54,16 +54,35 @@ fn the_release_comes_from_the_file_or_is_called_assumed() {
     let feature = "Feature: metadata.version\tSupportedMaxVersion: 3.9-IV0\tFinalizedVersionLevel: 3.7-IV4\n";
     for (text, start) in [
         (STRIMZI.to_owned(), "Kafka 3.7.1 (from f:5)"),
-        (with("confluentinc/cp-kafka:7.6.1"), "Kafka 3.6.0 (from f:3)"),
+        (with("confluentinc/cp-kafka:7.6.1"), "Kafka 3.6.0 to 3.6.2 (from f:3)"),
         (with("docker.io/bitnami/kafka:3.5.2-debian-11-r4"), "Kafka 3.5.2 (from f:3)"),
         (with("localhost:5000/wurstmeister/kafka:2.13-2.8.1"), "Kafka 2.8.1 (from f:3)"),
-        (feature.to_owned(), "Kafka 3.9.0 (from f:1)"),
+        (feature.to_owned(), "Kafka 3.9.0 to 3.9.2 (from f:1)"),
         (with("apache/kafka:latest"), "Kafka 4.4.0 (assumed; use --release)"),
     ] {
         let text = expect(&folder(&[("f", &text)]), "findings --config f --format actions", 0, &[]);
         assert!(text.starts_with(start), "{text}");
     }
     expect(&folder(&[("f", STRIMZI)]), "findings lost-ack --config f --release 4.2", 0, &["f:5 names Kafka 3.7.1"]);
+}
+
+/// `follower-hides-abort` is in 3.9.1 and 3.9.2, and KAFKA-18991 only in 3.9.0.
+#[test]
+fn a_line_has_the_bugs_of_all_its_patches_unless_a_node_names_its_own() {
+    let image = |tag: &str| COMPOSE.replace("4.1.1", tag);
+    let feature = "Feature: metadata.version\tSupportedMaxVersion: 3.9-IV0\tFinalizedVersionLevel: 3.9-IV0\n";
+    let folder =
+        folder(&[("0", &image("3.9.0")), ("1", &image("3.9.1")), ("line", &image("3.9")), ("features", feature)]);
+    for (flags, added, fixed) in [
+        ("--release 3.9", "applies", "applies"),
+        ("--config features", "applies", "applies"),
+        ("--config 0 --config features", "", "applies"),
+        ("--config features --config 1", "applies", ""),
+        ("--config 0 --config 1", "applies", "applies"),
+        ("--config line --config 1", "applies", "applies"),
+    ] {
+        statuses(&folder, flags, &[("follower-hides-abort", added), ("KAFKA-18991", fixed)]);
+    }
 }
 
 #[test]

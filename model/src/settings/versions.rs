@@ -1,0 +1,76 @@
+//! The releases that a version may mean. `3.9.1` is one release, but `3.9` and a vendor's version name only a line, and a
+//! later patch of a line can add a bug as well as fix one.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use fencepost_core::findings::Finding;
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::history;
+
+use crate::bugs::{Known, runs};
+
+/// Every release at which some bug starts or ends, or on which a demo has run.
+static DISTINCT: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
+    let history = history();
+    let findings = Finding::all().flat_map(|finding| {
+        let since = finding.since.and_then(KafkaRelease::named);
+        runs(finding.name).map(|(ran, _)| ran).chain(since)
+    });
+    let starts = history.bugs.iter().map(|bug| bug.since).chain(history.features.iter().map(|feature| feature.since));
+    findings.chain(starts).chain(Known::all().flat_map(Known::fixed_in)).chain(history.last_patches.clone()).collect()
+});
+
+/// What one version says about a release.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Version {
+    /// The oldest release that it may mean.
+    pub(crate) first: KafkaRelease,
+    /// The other ones that can differ from it, in ascending order.
+    pub(crate) later: Vec<KafkaRelease>,
+}
+
+impl Version {
+    /// Accepts what [`KafkaRelease::named`] accepts.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        let first = KafkaRelease::named(name)?;
+        let full = first.to_string();
+        let (without_patch, _) = full.rsplit_once('.').expect("a release has a patch number");
+        // Before 1.0, both `0.10` and `0.10.2` lack the patch.
+        let is_minor = !name.contains(without_patch) && KafkaRelease::named(&first.minor()) == Some(first);
+        let line = if is_minor { first.minor() } else { without_patch.to_owned() } + ".";
+        let is_meant = |other: &KafkaRelease| *other > first && other.to_string().starts_with(&line);
+        let later = if name.contains(&full) { Vec::new() } else { DISTINCT.iter().copied().filter(is_meant).collect() };
+        Some(Self { first, later })
+    }
+
+    pub(crate) fn exactly(release: KafkaRelease) -> Self {
+        Self { first: release, later: Vec::new() }
+    }
+
+    pub(crate) fn releases(&self) -> impl Iterator<Item = KafkaRelease> {
+        std::iter::once(self.first).chain(self.later.iter().copied())
+    }
+}
+
+/// A version in a file.
+pub(crate) struct Mention {
+    pub(crate) version: Version,
+    /// The file and the line.
+    pub(crate) place: String,
+    /// True for the output of `kafka-features.sh`, which repeats the line of some node. Any other mention is of a node.
+    pub(super) is_of_features: bool,
+}
+
+/// The patches that the nodes of the oldest line may run, and the first place that names that line.
+pub(crate) fn oldest_line(mentions: &[Mention]) -> Option<(Version, &str)> {
+    let oldest = mentions.iter().map(|mention| mention.version.first).min()?;
+    let mut own: Vec<_> = mentions.iter().filter(|mention| mention.version.first.shares_branch(oldest)).collect();
+    if own.iter().any(|mention| !mention.is_of_features) {
+        own.retain(|mention| !mention.is_of_features);
+    }
+    let mut all: BTreeSet<_> = own.iter().flat_map(|mention| mention.version.releases()).collect();
+    let first = all.pop_first()?;
+    let place = &own.iter().find(|mention| mention.version.first == first)?.place;
+    Some((Version { first, later: all.into_iter().collect() }, place))
+}
