@@ -18,6 +18,7 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
+use std::sync::Mutex;
 
 use super::checkpoint::TopicPartition;
 use super::fs::SharedFs;
@@ -25,6 +26,7 @@ use super::leader_epoch_checkpoint::LeaderEpochs;
 use super::log_bounds::ReadBounds;
 use super::log_config::LogConfig;
 use super::log_error::LogError;
+use super::log_invariants::Validated;
 use super::log_tier::LocalTier;
 use super::names::{LeaderEpoch, Millis, Offset};
 use super::producer_state::ProducerState;
@@ -56,6 +58,8 @@ pub struct Log {
     pub(super) deletions: Vec<Deletion>,
     /// Set if the broker has a remote log manager.
     pub(crate) tier: Option<LocalTier>,
+    /// Only [`Self::validate`] uses it.
+    pub(super) validated: Mutex<Validated>,
 }
 
 /// A file that was renamed to `.deleted`, and the time at which to unlink it.

@@ -157,6 +157,21 @@ fn a_corrupt_partition_is_marked_uncleanable_and_left_unchanged() {
 }
 
 #[test]
+#[should_panic(expected = "the batch at 0 has a wrong CRC")]
+fn a_validation_reads_a_batch_again_after_its_file_was_changed() {
+    let mut driven = driven();
+    for key in ["a", "b"] {
+        driven.put(key, Some("1"));
+        driven.partition.validate(false);
+    }
+    let path = driven.partition.log().segments().next().expect("a segment");
+    let path = path.path(fencepost_reference::storage::segment_files::FileKind::Log);
+    // The CRC covers the first timestamp, which starts at this byte.
+    driven.fs.damage(&path, |bytes| bytes[27] ^= 1);
+    driven.partition.validate(false);
+}
+
+#[test]
 fn a_round_without_anything_new_to_map_changes_no_byte() {
     let mut driven = driven();
     driven.put("a", Some("1"));
