@@ -88,6 +88,10 @@
       guards: Each modelled bug resolves by name, appears, disappears with its fix, and has a trace that tells the two apart.
       needs: [programs]
       run: python3 .ci/checks/route.py --bin-dir "$bin"
+    kip-tests:
+      guards: The exported folder of each KIP passes the manual's examples, and fails them with that KIP's bug.
+      needs: [programs]
+      run: bash .ci/checks/kip-tests.sh
     twins-sample:
       guards: The exported tests of the five KIPs agree with their names, and catch the mutants with the same mistake.
       needs: [programs]

@@ -349,6 +349,10 @@ targets:
     guards: Every wrong member is caught, and the correct one passes every scenario.
     needs: [programs]
     run: conformance/clients/wrong/catch.py --all
+  listed-members:
+    guards: A list that accepts one flaw of a client never accepts a second flaw with another harm.
+    needs: [programs]
+    run: conformance/clients/wrong/listed.py --seed "$SEED"
 
 seeds:
   questions-fresh:

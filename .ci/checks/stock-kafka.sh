@@ -34,7 +34,7 @@ promises() {
 passes_test() {
   local text
   "$program" test --bootstrap "$BOOTSTRAP" --compatible-with "$1" --step-timeout 60 --start-timeout 180 --clean-timeout 180 | tee report.txt
-  for text in "${@:2}"; do grep -q "^$text" report.txt; done
+  for text in "${@:2}"; do grep -qF "$text" report.txt; done
 }
 
 run_case() {

@@ -2,6 +2,6 @@
 
 pub use crate::commands::Cli;
 pub use crate::protocols::reference::Reference;
-pub use crate::replay::fingerprint::oracle;
+pub use crate::replay::bugs::fixed_variant;
 pub use crate::replay::planted::{PlantedBug, failing_traces, planted_bugs};
-pub use crate::report::terminal::failure;
+pub use crate::report::failure::failure;

@@ -38,6 +38,10 @@ impl Produced {
         self.0.len()
     }
 
+    pub(super) fn has_append_time(&self) -> bool {
+        self.0.values().any(|(_, appended_at)| appended_at.0 > 0)
+    }
+
     pub(super) fn add(&mut self, response: &PartitionProduceResponse, records: Vec<Record>) {
         for (offset, record) in (response.base_offset..=i64::MAX).zip(records) {
             // A retry gets the offsets of its first attempt, whose records stay.
@@ -48,7 +52,7 @@ impl Produced {
     /// The replayer compares the key and the value, and describes a difference in those better.
     pub(super) fn check(&self, fetched: &Record, trace_offset: i64) -> Result<()> {
         let Some((produced, appended_at)) = self.0.get(&fetched.offset.0) else { return Ok(()) };
-        // The cluster's default may be `LogAppendTime`.
+        // A broker may insist on `LogAppendTime`.
         let has_append_time = appended_at.0 > 0 && fetched.timestamp == *appended_at;
         if (&produced.key, &produced.value) != (&fetched.key, &fetched.value) {
             Ok(())

@@ -16,6 +16,18 @@ use super::partition::Partition;
 use super::producer::Producer;
 use crate::replay::runner::lock;
 
+const CREATE_TIME: (&str, &str) = ("message.timestamp.type", "CreateTime");
+/// Kafka 3.6 to 3.9 take the largest value for an unset one, and then apply the cluster's older limit.
+const UNLIMITED: &str = "9223372036854775806";
+/// The topic settings that keep a record's own timestamp, whatever the cluster's defaults are: since Kafka 3.6, before
+/// it, and for other brokers.
+const OWN_TIMESTAMPS: [&[(&str, &str)]; 4] = [
+    &[CREATE_TIME, ("message.timestamp.before.max.ms", UNLIMITED), ("message.timestamp.after.max.ms", UNLIMITED)],
+    &[CREATE_TIME, ("message.timestamp.difference.max.ms", UNLIMITED)],
+    &[CREATE_TIME],
+    &[],
+];
+
 /// The part of the cluster that belongs to one run: all names with its prefix.
 pub(super) struct Namespace {
     pub(super) client: Client,
@@ -26,6 +38,8 @@ pub(super) struct Namespace {
     leftovers: Mutex<BTreeMap<&'static str, (usize, Error)>>,
     /// Set once the broker has failed to create a topic automatically.
     lacks_auto_creation: OnceLock<()>,
+    /// The index of the first of [`OWN_TIMESTAMPS`] that the broker has accepted.
+    own_timestamps: AtomicUsize,
 }
 
 impl Namespace {
@@ -38,6 +52,7 @@ impl Namespace {
             topic_changes: RwLock::default(),
             leftovers: Mutex::default(),
             lacks_auto_creation: OnceLock::new(),
+            own_timestamps: AtomicUsize::new(0),
         }
     }
 
@@ -116,6 +131,26 @@ impl Resources {
             result => result?,
         }
         client.retry(|| Partition::locate(client, &name))
+    }
+
+    /// Like [`Self::topic`], for records whose timestamps matter. It uses the first such settings that the broker accepts.
+    pub(super) fn timed_topic(&mut self, replicas: Replicas<'_>, settings: &[(&str, &str)]) -> Result<Partition> {
+        let mut index = self.namespace.own_timestamps.load(Ordering::Relaxed);
+        loop {
+            match self.topic(replicas, &[settings, OWN_TIMESTAMPS[index]].concat()) {
+                Err(Error::Setup { .. } | Error::Unsupported(_)) if index + 1 < OWN_TIMESTAMPS.len() => index += 1,
+                result => return result.inspect(|_| self.namespace.own_timestamps.store(index, Ordering::Relaxed)),
+            }
+        }
+    }
+
+    /// Fails if the broker has refused `CreateTime`, and a response shows that it stamps records with its own clock.
+    pub(super) fn require_own_timestamps(&self, has_append_time: bool) -> Result<()> {
+        let is_refused = OWN_TIMESTAMPS[self.namespace.own_timestamps.load(Ordering::Relaxed)].is_empty();
+        if is_refused && has_append_time {
+            return Err(Error::unsupported("the broker replaces the timestamps of records, and refuses CreateTime"));
+        }
+        Ok(())
     }
 
     /// Creates a topic after `CreateTopics` has failed with `refusal`.

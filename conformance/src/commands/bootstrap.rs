@@ -8,7 +8,10 @@ use fencepost_fixtures::program::{interruption_flag, limit_shutdown};
 
 use super::output::refuse_text;
 use super::target::{TargetArgs, seconds};
+use crate::assessment::TargetKind;
+use crate::assessment::causes::quoted;
 use crate::bootstrap::{Administration, Client, Cluster, Security, VersionCap};
+use crate::replay::compatibility::Release;
 
 /// The time allowed for shutdown after a signal. It is long because the run must delete its topics and groups.
 const SHUTDOWN_SECONDS: u64 = 60;
@@ -43,6 +46,22 @@ impl BootstrapArgs {
 
     pub(super) fn command_config(&self) -> Option<&Path> {
         self.command_config.as_deref()
+    }
+
+    pub(super) fn kind(&self) -> TargetKind {
+        if self.is_set() { TargetKind::Broker } else { TargetKind::Driver }
+    }
+
+    /// The flags that name the target and its release in a printed command. A command line may have a secret.
+    pub(super) fn placeholder(&self, target: &TargetArgs, release: Option<Release>) -> Vec<String> {
+        let own = self.is_set().then(|| "--bootstrap ADDRESS".to_owned()).or(target.placeholder());
+        let release = release.map(|release| format!("--compatible-with {release}"));
+        let properties = self.command_config().map(|it| format!("--command-config {}", quoted(&it.to_string_lossy())));
+        let hooks = [("--move-leader", &self.move_leader), ("--compact", &self.compact)];
+        let hooks =
+            hooks.into_iter().filter(|(_, command)| command.is_some()).map(|(flag, _)| format!("{flag} COMMAND"));
+        let caps = self.max_version.iter().map(|cap| format!("--max-version {cap}"));
+        release.into_iter().chain(properties).chain(caps).chain(hooks).chain(own).collect()
     }
 
     /// With `has_list`, an invalid response breaks each trace that gets it, so that an expectation list can name them.

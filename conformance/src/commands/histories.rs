@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use fencepost_fixtures::Protocol;
 
+use crate::assessment::promises::BugTest;
 use crate::bootstrap::Cluster;
 use crate::fuzz::promises::{Address, Excuses, Mode, Progress, Stage};
 use crate::replay::design::TargetDesign;
@@ -34,7 +35,14 @@ impl<'a> Venue<'a> {
     }
 
     /// A stage on which the bugs of `design` are excused. A target that has variants runs that design.
-    pub(super) fn stage(&self, target: &'a mut dyn Implementation, mode: &Mode, design: &'a TargetDesign) -> Stage<'a> {
+    /// If bugs are `named`, it judges no other.
+    pub(super) fn stage(
+        &self,
+        target: &'a mut dyn Implementation,
+        mode: &Mode,
+        design: &'a TargetDesign,
+        named: Vec<&'static BugTest>,
+    ) -> Stage<'a> {
         let Self { hello, cluster, step_timeout, allowed, cancelled } = *self;
         let mut settings = Settings::default();
         if !hello.variants.is_empty() {
@@ -44,8 +52,10 @@ impl<'a> Venue<'a> {
             patience: step_timeout + cluster.assignment_interval(),
             sends_pattern: cluster.sends_empty_pattern(),
         });
-        let (excuses, progress) = (Excuses { bugs: (mode.bugs)(&design.design), except: None }, Progress::default());
-        Stage { target, hello, settings, excuses, allowed, address, cancelled, progress }
+        let known = mode.bug_tests.iter().map(|test| test.bug).filter(|_| !named.is_empty());
+        let unnamed = known.filter(|bug| named.iter().all(|test| test.bug != *bug)).collect();
+        let excuses = Excuses { bugs: (mode.bugs)(&design.design), except: None, unnamed };
+        Stage { target, hello, settings, excuses, named, allowed, address, cancelled, progress: Progress::default() }
     }
 }
 

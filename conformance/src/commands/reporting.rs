@@ -2,23 +2,25 @@
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
 
 use clap::{Args, ValueEnum};
 use fencepost_fixtures::program::ledger::Conclusion;
-use fencepost_fixtures::program::{Outputs, earlier_reports, with_checksum, write_interim_report, write_report};
+use fencepost_fixtures::program::{
+    Outputs, earlier_reports, interruption_flag, with_checksum, write_interim_report, write_report,
+};
 
 use super::output::{cannot_write, color, fail, print, refuse_text};
+use crate::assessment::{Assessment, some_ids};
 use crate::exit::Exit;
-use crate::replay::annotation::Annotations;
 use crate::replay::expectations::Expectations;
-use crate::replay::runner::{Run, TraceResult};
 use crate::report::terminal::Style;
-use crate::report::{Assessment, Subjects, Summary, json, junit, markdown, some_ids, terminal};
+use crate::report::{json, junit, markdown, terminal};
 
 /// How many ids a note names.
 pub(super) const IDS_SHOWN: usize = 10;
 
-#[derive(Debug, Args)]
+#[derive(Debug, Default, Args)]
 pub(super) struct ReportArgs {
     /// The expectation list: the target's known failures, and the traces that it must compare
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
@@ -38,7 +40,7 @@ pub(super) struct ReportArgs {
     /// Also write the results as JSON
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     json: Option<PathBuf>,
-    /// Also list passed, inconclusive and expected results, known bugs, and whole states
+    /// Also list each trace, the failures that you have accepted, and whole states
     #[arg(long, short, help_heading = "Reports")]
     verbose: bool,
 }
@@ -49,9 +51,10 @@ impl ReportArgs {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 enum Format {
     /// Plain text
+    #[default]
     Terminal,
     /// JSON with all details
     Json,
@@ -61,48 +64,33 @@ enum Format {
     Markdown,
 }
 
-/// The results of a command.
-pub(super) struct Outcome {
-    pub(super) assessment: Assessment,
-    pub(super) annotations: Annotations,
-    pub(super) subjects: Subjects,
-    /// See [`Summary::target_noun`].
-    pub(super) target_noun: &'static str,
-    /// True if only some traces were selected. An entry of the expectation list may then match no result.
-    pub(super) filtered: bool,
-    /// Errors outside any trace.
-    pub(super) errors: Vec<String>,
-    pub(super) notes: Vec<String>,
-}
-
 /// Checks the output paths, calls `run`, compares its results with the expectation list, and writes the reports.
 ///
-/// `traces` are the command's trace arguments, and `other_inputs` are further files that it reads. Reports call the
-/// target `name` if `run` fails.
-pub(super) fn run_and_report(
-    arguments: &ReportArgs,
+/// `inputs` are the files that the command may read. Reports call the target `name` if `run` fails.
+pub(super) fn run_and_report<'a>(
+    arguments: &'a ReportArgs,
     name: &str,
-    traces: &[String],
-    other_inputs: &[&Path],
-    run: impl FnOnce() -> Result<Outcome, Vec<String>>,
+    inputs: impl IntoIterator<Item = &'a Path>,
+    run: impl FnOnce() -> Result<Assessment, Vec<String>>,
 ) -> Conclusion {
-    let (files, mut errors) =
-        claim_outputs(arguments, traces.iter().map(Path::new).chain(other_inputs.iter().copied()));
+    let (files, mut errors) = claim_outputs(arguments, inputs.into_iter());
     if errors.is_empty() {
         // A run that is killed must not leave the report of an earlier one.
-        let assessment = Assessment::new(Run::empty(name), false);
-        let summary = Summary { unfinished: true, ..Summary::new(&assessment) };
+        let unfinished = Assessment { is_unfinished: true, ..Assessment::empty(name) };
         for (path, format) in &files {
-            let written = write_interim_report(path, &render(*format, &summary, false));
+            let written = write_interim_report(path, &render(*format, &unfinished, false));
             errors.extend(written.map_err(|error| cannot_write(path, &error)).err());
         }
     }
-    let result = if errors.is_empty() { try_run(arguments, &files, run) } else { Err(errors) };
-    result.unwrap_or_else(|errors| {
-        // Write the reports even though the run failed, so that CI does not publish those of an earlier run.
-        let assessment = Assessment::new(Run::empty(name), false);
-        report(arguments, &files, Summary { errors, ..Summary::new(&assessment) })
-    })
+    let result = if errors.is_empty() { run_with_list(arguments, run) } else { Err(errors) };
+    // A run that has failed writes its reports too, so that CI does not publish those of an earlier run.
+    let assessment = result.unwrap_or_else(|errors| {
+        let mut assessment = Assessment::empty(name);
+        // The signal also ends the driver, so an error may be only its effect.
+        assessment.run.interrupted = interruption_flag().load(Ordering::Relaxed);
+        Assessment { errors: if assessment.run.interrupted { Vec::new() } else { errors }, ..assessment }
+    });
+    report(arguments, &files, assessment)
 }
 
 /// Replaces the earlier reports that this process's command line names, because the parser has rejected it.
@@ -110,14 +98,13 @@ pub(super) fn reject_command_line(error: &clap::Error) {
     let arguments: Vec<_> = std::env::args_os().collect();
     // The parser's message may quote an argument, which may be a password.
     let message = format!("invalid command line: {}", error.kind());
-    let assessment = Assessment::new(Run::empty("no target"), false);
-    let summary = Summary { errors: vec![message.clone()], ..Summary::new(&assessment) };
+    let assessment = Assessment { errors: vec![message.clone()], ..Assessment::empty("no target") };
     for (flag, path) in earlier_reports(&arguments, &["--junit", "--markdown", "--json"]) {
         let text = match [Format::Junit, Format::Markdown, Format::Json][flag] {
             Format::Json if arguments.get(1).is_some_and(|command| command == "verify-log") => {
                 super::verify_log::without_result(Path::new(""), &message, Exit::Broken)
             }
-            format => render(format, &summary, false),
+            format => render(format, &assessment, false),
         };
         if let Err(error) = write_interim_report(&path, &text) {
             fail(cannot_write(&path, &error));
@@ -169,18 +156,12 @@ fn lock_folder_of(path: &Path) -> Option<File> {
 }
 
 /// Returns the updated list, and adds a note for everything that the update removed.
-fn update_list(
-    path: &Path,
-    assessment: &Assessment,
-    annotations: &Annotations,
-    filtered: bool,
-    notes: &mut Vec<String>,
-) -> Result<Expectations, String> {
+fn update_list(path: &Path, assessment: &Assessment, notes: &mut Vec<String>) -> Result<Expectations, String> {
     let _lock = lock_folder_of(path);
     // The user or another run may have changed the file since this run started.
     let old = read_list(path, true).map_err(|error| format!("the list was not updated: {error}"))?;
     let (planned, all): (Vec<_>, Vec<_>) = (assessment.planned().collect(), assessment.run.results.iter().collect());
-    let updated = old.with_entries_for(&planned, annotations, filtered).with_pins_for(&all);
+    let updated = old.with_entries_for(&planned, assessment.is_filtered).with_pins_for(&all);
     updated.write().map_err(|error| format!("cannot write {error}"))?;
     for entry in old.entries_removed_by(&updated) {
         let link = entry.link.as_ref().map(|link| format!(" ({link})")).unwrap_or_default();
@@ -200,94 +181,65 @@ fn update_list(
     Ok(updated)
 }
 
-fn try_run(
+fn run_with_list(
     arguments: &ReportArgs,
-    files: &[(&Path, Format)],
-    run: impl FnOnce() -> Result<Outcome, Vec<String>>,
-) -> Result<Conclusion, Vec<String>> {
+    run: impl FnOnce() -> Result<Assessment, Vec<String>>,
+) -> Result<Assessment, Vec<String>> {
     let list = arguments.expect.as_deref().map(|path| read_list(path, arguments.update_expect));
-    let list = list.transpose().map_err(|error| [error])?;
-    let Outcome { mut assessment, annotations, subjects, target_noun, filtered, mut errors, mut notes } = run()?;
-    let Some(mut list) = list else {
-        return Ok(report(
-            arguments,
-            files,
-            Summary {
-                annotations: &annotations,
-                subjects: &subjects,
-                target_noun,
-                errors,
-                notes,
-                ..Summary::new(&assessment)
-            },
-        ));
-    };
-
-    let planned: Vec<&TraceResult> = assessment.planned().collect();
-    let unlisted = Summary { annotations: &annotations, subjects: &subjects, ..Summary::new(&assessment) };
-    if arguments.update_expect && unlisted.is_incomplete() {
+    let (list, mut notes) = (list.transpose().map_err(|error| [error])?, Vec::new());
+    let mut assessment = run()?;
+    let Some(mut list) = list else { return Ok(assessment) };
+    if arguments.update_expect && assessment.is_incomplete() {
         notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
     } else if arguments.update_expect {
-        match update_list(list.path(), &assessment, &annotations, filtered, &mut notes) {
+        match update_list(list.path(), &assessment, &mut notes) {
             Ok(updated) => list = updated,
-            Err(error) => errors.push(error),
+            Err(error) => assessment.errors.push(error),
         }
     }
-    let checked = list.check(&planned, &annotations, filtered);
-    notes.extend(checked.new_harms.iter().cloned());
-    assessment.checked = Some(checked);
-    let new_traces = list.new_among(assessment.run.results.iter().map(|result| &result.id));
-    let summary = Summary {
-        assessment: &assessment,
-        new_traces,
-        annotations: &annotations,
-        subjects: &subjects,
-        target_noun,
-        errors,
-        notes,
-        unfinished: false,
-    };
-    Ok(report(arguments, files, summary))
+    let checked = list.check(&assessment.planned().collect::<Vec<_>>(), assessment.is_filtered);
+    assessment.notes.extend(notes.into_iter().chain(checked.new_harms.clone()));
+    Ok(Assessment { checked: Some(checked), ..assessment })
 }
 
-fn render(format: Format, summary: &Summary<'_>, verbose: bool) -> String {
+fn render(format: Format, assessment: &Assessment, verbose: bool) -> String {
     match format {
-        Format::Terminal => terminal::render(summary, Style { color: color(), verbose }),
-        Format::Json => json::render(summary),
-        Format::Junit => junit::render(summary),
-        Format::Markdown => markdown::render(summary),
+        Format::Terminal => terminal::render(assessment, Style { color: color(), verbose }),
+        Format::Json => json::render(assessment),
+        Format::Junit => junit::render(assessment),
+        Format::Markdown => markdown::render(assessment),
     }
 }
 
-fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summary<'_>) -> Conclusion {
-    let render = |format, summary: &Summary<'_>| render(format, summary, arguments.verbose);
-    let known_errors = summary.errors.len();
+fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut assessment: Assessment) -> Conclusion {
+    let render = |format, assessment: &Assessment| render(format, assessment, arguments.verbose);
+    let known_errors = assessment.errors.len();
     let mut written = Vec::new();
     for &(path, format) in files {
-        match write_report(path, &render(format, &summary)).map_err(|error| cannot_write(path, &error)) {
+        match write_report(path, &render(format, &assessment)).map_err(|error| cannot_write(path, &error)) {
             Ok(()) => written.push((path, format)),
-            Err(error) => summary.errors.push(error),
+            Err(error) => assessment.errors.push(error),
         }
     }
-    let has_only_errors = known_errors > 0 && summary.assessment.run.results.is_empty();
+    let has_only_errors = known_errors > 0 && assessment.run.results.is_empty();
     if !(has_only_errors && arguments.format == Format::Terminal) {
-        let text = render(arguments.format, &summary);
+        let text = render(arguments.format, &assessment);
         // The user may redirect the report to a file, and name that file in a later run.
         let printed = print(&if arguments.format == Format::Terminal { text } else { with_checksum(&text) });
-        summary.errors.extend(printed.err());
+        assessment.errors.extend(printed.err());
     }
-    if summary.errors.len() > known_errors {
+    if assessment.errors.len() > known_errors {
         // A failed write changes the exit code, which the finished reports must show. Streams cannot be rewritten.
         for (path, format) in written {
             if path.symlink_metadata().is_ok_and(|found| found.is_file())
-                && let Err(error) = write_report(path, &render(format, &summary))
+                && let Err(error) = write_report(path, &render(format, &assessment))
             {
-                summary.errors.push(cannot_write(path, &error));
+                assessment.errors.push(cannot_write(path, &error));
             }
         }
     }
-    for error in &summary.errors {
+    for error in &assessment.errors {
         fail(error);
     }
-    summary.conclusion()
+    assessment.conclusion()
 }

@@ -31,6 +31,11 @@ impl TargetArgs {
         if self.is_reference() { REFERENCE } else { "driver" }
     }
 
+    /// The flag for a printed command, unless the target is the default one.
+    pub(super) fn placeholder(&self) -> Option<String> {
+        (!self.is_reference()).then(|| "--target COMMAND".to_owned())
+    }
+
     pub(super) fn is_reference(&self) -> bool {
         self.target == REFERENCE
     }

@@ -4,13 +4,15 @@
 //! |---|---|
 //! | which judges fit, and what that leaves untested | `plan` |
 //! | running each judge | `judges` |
-//! | the user's saved histories and traces | `saved` |
+//! | the names and files that the user gives | `selection` |
+//! | the traces and histories that those select | `work` |
 
 mod judges;
 mod plan;
-mod saved;
+mod selection;
+mod work;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 use std::time::Instant;
 
@@ -21,23 +23,25 @@ use fencepost_fixtures::program::{Outputs, interruption_flag};
 
 use self::judges::Judges;
 use self::plan::Plan;
-use self::saved::Files;
+use self::selection::Selection;
+use self::work::{Route, Work};
 use super::bootstrap::BootstrapArgs;
 use super::histories::check_allowed;
-use super::named_bugs;
+use super::judge::{Judge, Twins};
 use super::output::cannot_write;
 use super::replay::protocol;
-use super::reporting::{Outcome, ReportArgs, run_and_report};
+use super::reporting::{ReportArgs, run_and_report};
 use super::spinner::Spinner;
 use super::target::{TargetArgs, launcher};
+use crate::assessment::kips::Request;
+use crate::assessment::promises::Judged;
+use crate::assessment::{Assessment, Subjects, Tested};
 use crate::bootstrap::Cluster;
 use crate::fuzz::campaign::{COMPARISONS, LOG_PROMISES};
 use crate::fuzz::promises::{Mode, Output};
-use crate::replay::annotation::Annotations;
+use crate::replay::bugs::is_exported;
 use crate::replay::compatibility::Release;
-use crate::replay::runner::Run;
-use crate::report::promises::Judged;
-use crate::report::{Assessment, Subjects, Tested};
+use crate::replay::design::Choice;
 use crate::targets::implementation::Launcher;
 use crate::targets::{Fault, FaultKind};
 
@@ -47,10 +51,12 @@ use crate::targets::{Fault, FaultKind};
 /// protocols promise to a client. A group coordinator may have its own assignor, member epochs and
 /// error codes, and a log may have its own cleaner. Offsets, leader epochs, all other error codes and
 /// the results of functions must be Kafka's. The run saves each broken promise as a short history.
-/// Name those files in later runs, and they are regression tests. See docs/testing.md.
+/// Name those files in later runs, and they are regression tests. So is a folder that
+/// `fencepost-model export` has written. See docs/testing.md.
 ///
 /// Examples:
 ///   fencepost-conformance test --target 'python3 driver.py' --junit report.xml
+///   fencepost-conformance test KIP-279 --target 'python3 driver.py'
 ///   fencepost-conformance test --target 'python3 driver.py' --compatible-with kafka-4.4
 ///
 /// Exit codes (the first that applies):
@@ -63,8 +69,8 @@ use crate::targets::{Fault, FaultKind};
 #[command(verbatim_doc_comment, group = ArgGroup::new("subject").args(["target", "bootstrap"]).required(true))]
 #[command(mut_arg("target", |argument| argument.hide_default_value(true)))]
 pub(super) struct TestArgs {
-    /// Also play these saved histories and traces, or all that are in these folders
-    #[arg(value_name = "FILE|DIR")]
+    /// A KIP, a Jira id, a finding or a built-in trace to test alone, or a file or a folder to play as well
+    #[arg(value_name = "NAME|FILE|DIR")]
     saved: Vec<PathBuf>,
     #[command(flatten)]
     target: TargetArgs,
@@ -82,8 +88,8 @@ pub(super) struct TestArgs {
     /// Let this promise be broken or untested (repeatable)
     #[arg(long, value_name = "PROMISE", value_delimiter = ',', help_heading = "Judges")]
     allow: Vec<String>,
-    /// Play only the files that you name
-    #[arg(long, requires = "saved", conflicts_with_all = ["protocol", "seed", "count"], help_heading = "Judges")]
+    /// Test only the files that you name
+    #[arg(long, requires = "saved", conflicts_with = "protocol", help_heading = "Judges")]
     saved_only: bool,
     /// The first seed of the random histories
     #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Judges")]
@@ -103,37 +109,25 @@ impl TestArgs {
         if self.broker.is_set() { "broker" } else { self.target.name() }
     }
 
-    fn outcome(&self, run: Run, annotations: Annotations, subjects: Subjects) -> Outcome {
-        Outcome {
-            filtered: self.saved_only || !self.protocol.is_empty() || run.interrupted,
-            assessment: Assessment { run, faults_apart: false, fingerprints: Vec::new(), checked: None },
-            annotations,
-            subjects,
-            target_noun: if self.broker.is_set() { "broker" } else { "driver" },
-            errors: Vec::new(),
-            notes: Vec::new(),
-        }
+    /// The flags with which a test gets the same verdict again.
+    fn flags(&self) -> String {
+        let allowed = (!self.allow.is_empty()).then(|| format!("--allow {}", self.allow.join(",")));
+        let reference = (!self.broker.is_set() && self.target.is_reference()).then(|| "--target reference".to_owned());
+        let target = self.broker.placeholder(&self.target, self.compatible_with);
+        allowed.into_iter().chain(target).chain(reference).collect::<Vec<_>>().join(" ")
     }
 }
 
 pub(super) fn test(arguments: &TestArgs) -> Conclusion {
-    let inputs: Vec<&Path> =
-        arguments.saved.iter().map(PathBuf::as_path).chain(arguments.broker.command_config()).collect();
-    run_and_report(&arguments.report, arguments.target_name(), &[], &inputs, || match run(arguments) {
-        // The signal also ends the driver, so an error may be only its effect.
-        Err(_) if interruption_flag().load(Ordering::Relaxed) => {
-            let run = Run { interrupted: true, ..Run::empty(arguments.target_name()) };
-            Ok(arguments.outcome(run, Annotations::new(), Subjects::default()))
-        }
-        result => result,
-    })
+    let inputs = arguments.saved.iter().map(PathBuf::as_path).chain(arguments.broker.command_config());
+    run_and_report(&arguments.report, arguments.target_name(), inputs, || run(arguments))
 }
 
-fn run(arguments: &TestArgs) -> Result<Outcome, Vec<String>> {
+fn run(arguments: &TestArgs) -> Result<Assessment, Vec<String>> {
     let (start, spinner) = (Instant::now(), Spinner::start("Starting the target"));
     let promises = Mode::all().into_iter().flat_map(|mode| mode.promises).chain(&LOG_PROMISES).chain(&COMPARISONS);
     check_allowed(&arguments.allow, promises.map(|promise| promise.name).collect()).map_err(|error| [error])?;
-    let files = Files::read(&arguments.saved)?;
+    let selection = Selection::read(&arguments.saved)?;
     if !arguments.saved_only {
         Outputs::default().claim_folder(&arguments.out).map_err(|error| [cannot_write(&arguments.out, &error)])?;
     }
@@ -141,66 +135,96 @@ fn run(arguments: &TestArgs) -> Result<Outcome, Vec<String>> {
     let connect = || arguments.broker.connect(&arguments.target, arguments.report.has_list());
     let cluster = arguments.broker.is_set().then(connect).transpose().map_err(|error| [error])?;
     let launcher = cluster.as_ref().map_or(&*driver, |cluster| cluster);
-    let outcome = judge(arguments, files, launcher, cluster.as_ref(), &spinner);
+    let assessment = assess(arguments, selection, launcher, cluster.as_ref(), &spinner);
     spinner.phase("Cleaning up");
     let errors: Vec<_> = cluster.iter().flat_map(Cluster::errors).collect();
     let leftovers = cluster.and_then(Cluster::close);
-    match outcome {
-        Ok(mut outcome) => {
-            outcome.errors.extend(errors);
-            outcome.notes.extend(leftovers);
-            outcome.assessment.run.elapsed = start.elapsed();
-            Ok(outcome)
+    match assessment {
+        Ok(mut assessment) => {
+            assessment.errors.extend(errors);
+            assessment.notes.extend(leftovers);
+            assessment.run.elapsed = start.elapsed();
+            Ok(assessment)
         }
         Err(fault) => Err([fault.with_standard_error()].into_iter().chain(leftovers).collect()),
     }
 }
 
-fn judge(
+fn assess(
     arguments: &TestArgs,
-    files: Files,
+    mut selection: Selection,
     launcher: &dyn Launcher,
     cluster: Option<&Cluster>,
     spinner: &Spinner,
-) -> Result<Outcome, Fault> {
-    let cancelled = interruption_flag();
-    let plan = Plan::new(arguments, launcher, cluster)?;
+) -> Result<Assessment, Fault> {
+    let (cancelled, release) = (interruption_flag(), arguments.compatible_with);
+    let plan = Plan::new(arguments, launcher, cluster, !arguments.saved_only && selection.names.is_empty())?;
+    // A target that has variants runs one design in all traces.
+    let choice = Choice::new((!plan.hello.variants.is_empty() && release.is_none()).then_some("fixed"), &[]);
+    let is_reference = cluster.is_none() && arguments.target.is_reference();
+    let mut judge = Judge { cluster, is_reference, choice, release, only: None, twins: Some(Twins::default()) };
+    let mut subjects = Subjects { named: arguments.protocol.iter().copied().collect(), ..Subjects::default() };
+    let mut work = Work::of(plan.traces());
+    for (name, traces) in std::mem::take(&mut selection.names) {
+        let ids = work.add_name(&name, &traces, &plan, &judge);
+        subjects.arguments.insert(name, ids);
+    }
+    let built_in = work.traces.len();
+    let (files, histories) = selection.into_files(&work.traces, &mut subjects);
+    let unplayable = work.add_files(files, &plan, &judge, &mut subjects);
+    let exported: Vec<_> =
+        work.traces.iter().filter(|it| is_exported(it.header())).filter_map(|it| judge.announce(it)).collect();
+    let spare: Vec<_> = exported.into_iter().filter_map(|fix| Route::of(fix, &plan, judge.view(&plan.hello))).collect();
+    judge.twins.iter_mut().for_each(|twins| twins.delegated.extend(spare.iter().map(|route| route.fix.name)));
+
     let output = Output { folder: &arguments.out, errors: Vec::new() };
     let mut runner = Judges { arguments, plan: &plan, launcher, cluster, cancelled: &cancelled, spinner, output };
-    let mut subjects = Subjects { named: arguments.protocol.iter().copied().collect(), ..Subjects::default() };
-    let mut traces = plan.traces();
-    let built_in = traces.len();
-    let histories = files.add_traces(&mut traces, &mut subjects);
-
     let checks = runner.smoke();
-    let (mut run, mut annotations) = runner.traces(&traces, built_in)?;
-    let mut judged = Vec::new();
-    if run.gave_up.is_none() {
-        judged = runner.histories(&histories).or_else(|fault| match fault.kind {
-            FaultKind::Interrupted => Ok(Vec::new()),
-            _ => Err(fault),
-        })?;
+    let mut run = runner.traces(&judge, &work.traces, &work.standards, &work.files)?;
+    let (mut twins, played) = (judge.take_twins(), work.traces.len());
+    let is_open = |route: &Route| twins.iter().any(|twin| twin.is_open && twin.fix.name == route.fix.name);
+    spare.into_iter().filter(is_open).for_each(|route| work.follow(route));
+    if work.traces.len() > played && run.gave_up.is_none() && !run.interrupted {
+        let more = runner.traces(&judge, &work.traces[played..], &work.standards, &[])?;
+        run.results.extend(more.results);
+        run.gave_up = more.gave_up;
+        twins.extend(judge.take_twins());
     }
-    judges::add_traces(&mut judged, &run.results[..built_in], &annotations);
-    for (result, annotation) in checks.into_iter().chain(judged.iter().flat_map(Judged::results)) {
-        annotations.insert(result.id.clone(), annotation);
-        run.results.push(result);
-    }
+    let by_histories: Vec<_> = work.routes.iter().filter_map(|route| Some((route.fix, route.histories?))).collect();
+    let tests: Vec<_> = by_histories.iter().map(|(_, test)| *test).collect();
+    let mut judged = match run.gave_up.is_none().then(|| runner.histories(&histories, &tests)) {
+        Some(Err(fault)) if fault.kind != FaultKind::Interrupted => return Err(fault),
+        played => played.and_then(Result::ok).unwrap_or_default(),
+    };
+    judges::add_traces(&mut judged, &run.results[..built_in]);
+    let (notes, mut left_out) = (plan.notes(&judged), plan.left_out(&run.results[..built_in], &judged));
+    left_out.extend(unplayable.iter().map(|id| format!("{id}, because the target does not have its protocol.")));
+    run.results.extend(checks.into_iter().chain(judged.iter().flat_map(Judged::results)));
     run.interrupted = cancelled.load(Ordering::Relaxed);
 
-    let (notes, left_out) = (plan.notes(&judged), plan.left_out(&run.results[..built_in], &judged));
-    let excuse = arguments.compatible_with.map(|release| format!("It is excused, because {release} has it too."));
-    let tested = Tested { judged, excuse: excuse.unwrap_or_default(), left_out, unfit: plan.unfit(&traces) };
+    let excuse = release.map(|release| format!("It is excused, because {release} has it too.")).unwrap_or_default();
+    let unfit = plan.unfit(&work.traces).into_iter().filter(|_| plan.is_whole).collect();
+    let tested = Tested { judged, excuse, left_out, unfit };
     subjects.claimed = plan.claimed();
     for (protocol, _) in &tested.unfit {
         subjects.claimed.remove(protocol);
         subjects.named.remove(protocol);
     }
-    subjects.tested = Some(tested);
-    let mut outcome = Outcome { errors: runner.output.errors, notes, ..arguments.outcome(run, annotations, subjects) };
-    if !arguments.saved_only {
+    let mut assessment = Assessment {
+        command: ["test".to_owned(), arguments.flags()],
+        is_filtered: !plan.is_whole || !arguments.protocol.is_empty() || run.interrupted,
+        accepts_release: release.is_some(),
+        subjects,
+        tested: Some(tested),
+        errors: runner.output.errors,
+        notes,
+        ..Assessment::new(run, arguments.broker.kind())
+    };
+    if plan.is_whole || !work.bugs.is_empty() || !twins.is_empty() {
         spinner.phase("Weighing the evidence for each KIP");
-        named_bugs::conclude(&mut outcome, &traces, &plan.request(), Vec::new());
+        let (view, protocols, lacks_exact_traces) = (judge.view(&plan.hello), &arguments.protocol, release.is_none());
+        let request = Request { view, protocols, bugs: work.bugs, names_traces: !plan.is_whole, lacks_exact_traces };
+        assessment.diagnose(&work.traces, &request, twins, &by_histories);
     }
-    Ok(outcome)
+    Ok(assessment)
 }

@@ -1,6 +1,14 @@
 //! Selects traces, replays them on a target, and judges the results.
+//!
+//! | Layer, from the bottom | Modules |
+//! |---|---|
+//! | the result of a play, which nothing changes after its judge has returned it | `reason`, `harms`, `cause`, `verdict`, `abridge`, `result` |
+//! | one play of one trace | `relay`, `replayer`, `recording`, `bugs`, `design`, `document` |
+//! | the responses that are acceptable in a trace | `compatibility`, `standard`, `regression` |
+//! | what the results show of a bug or a variant | `forms`, `observed`, `presence`, `attribution`, `fingerprint` |
+//! | a run of many traces | `selection`, `runner`, `expectations`, `smoke` |
 
-pub(crate) mod annotation;
+mod abridge;
 pub(crate) mod attribution;
 pub(crate) mod bugs;
 pub(crate) mod cause;
@@ -11,7 +19,6 @@ pub(crate) mod expectations;
 pub(crate) mod fingerprint;
 mod forms;
 pub(crate) mod harms;
-mod likeness;
 pub(crate) mod observed;
 pub(crate) mod planted;
 pub(crate) mod presence;
@@ -20,9 +27,10 @@ pub(crate) mod recording;
 pub(crate) mod regression;
 pub(crate) mod relay;
 pub(crate) mod replayer;
+pub(crate) mod result;
 pub(crate) mod runner;
 pub(crate) mod second_plays;
 pub(crate) mod selection;
 pub(crate) mod smoke;
 pub(crate) mod standard;
-mod third_replica;
+pub(crate) mod verdict;

@@ -9,12 +9,12 @@ pub(crate) const LOST: &str = "lost: ";
 
 /// The reason why a trace is inconclusive. `Display` gives the text of its verdict.
 ///
-/// [`Self::Lost`] fails the run. With any other reason the trace is *declined*, which costs nothing: the target lacks
+/// `Lost` fails the run. With any other reason the trace is *declined*, which costs nothing: the target lacks
 /// something that the trace needs, and another run would end in the same way.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Reason {
-    /// The target lacks the feature that this part of the trace needs.
-    MissingFeature(Feature, Part),
+pub enum Reason {
+    /// The target lacks the feature that this part of the trace needs. The flag is true if it lacks no other.
+    MissingFeature(Feature, Part, bool),
     /// The target refused this part of the trace. The string is the target's own explanation.
     Skipped(Part, String),
     /// The target cannot show the result of the decisive step, which has this number.
@@ -27,16 +27,22 @@ pub(crate) enum Reason {
     Excused(String),
     /// The trace is an exported counterexample, and its twin is in the run.
     HasTwin,
+    /// The trace is an exported twin that cannot decide its bug on this target, so other judges do. The string says why.
+    Delegated(String),
     /// A reason that needs no special treatment in reports.
     Other(String),
 }
 
 /// The part of a trace that a target cannot run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
+pub enum Part {
+    /// Its `configure`.
     Configuration,
+    /// Its `setup`.
     Setup,
+    /// One request.
     At(Place),
+    /// The call of a function trace.
     Call,
 }
 
@@ -44,24 +50,36 @@ impl Reason {
     /// The text under which reports count this reason. It does not name a step.
     pub(crate) fn heading(&self) -> String {
         match self {
-            Self::MissingFeature(feature, _) => format!("the target lacks the feature `{feature}`"),
+            Self::MissingFeature(feature, ..) => format!("the target lacks the feature `{feature}`"),
             Self::Skipped(_, why) => format!("skipped: {why}"),
             Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
             Self::HiddenSubject(_) => "the target cannot show what the trace is about".to_owned(),
             Self::HasTwin => "it records a bug, and its twin is the test".to_owned(),
             Self::Lost(why) => format!("{LOST}{why}"),
-            Self::Excused(text) | Self::Other(text) => text.clone(),
+            Self::Delegated(why) => format!("other tests decide its bug, because {why}"),
+            Self::Excused(text) | Self::Other(text) => text.lines().next().unwrap_or_default().to_owned(),
         }
+    }
+
+    /// True if another result of the run stands in for this trace's.
+    pub(crate) fn is_replaced(&self) -> bool {
+        matches!(self, Self::HasTwin | Self::Delegated(_))
+    }
+}
+
+impl<T: Into<String>> From<T> for Reason {
+    fn from(text: T) -> Self {
+        Self::Other(text.into())
     }
 }
 
 impl fmt::Display for Reason {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::MissingFeature(feature, Part::Call) => {
+            Self::MissingFeature(feature, Part::Call, _) => {
                 write!(formatter, "the target does not have the feature `{feature}`")
             }
-            Self::MissingFeature(feature, input) => {
+            Self::MissingFeature(feature, input, _) => {
                 write!(formatter, "{input} needs the feature `{feature}`, which the target does not have")
             }
             Self::Skipped(Part::Configuration, why) => write!(formatter, "the target can't be reset to this: {why}"),
@@ -69,7 +87,7 @@ impl fmt::Display for Reason {
             Self::HiddenResult(step) | Self::HiddenSubject(step) => {
                 write!(formatter, "{}, step {step}", self.heading())
             }
-            Self::Lost(_) | Self::HasTwin => formatter.write_str(&self.heading()),
+            Self::Lost(_) | Self::HasTwin | Self::Delegated(_) => formatter.write_str(&self.heading()),
             Self::Excused(text) | Self::Other(text) => formatter.write_str(text),
         }
     }

@@ -4,27 +4,28 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 
-use super::{Summary, printable_lines};
-use crate::replay::annotation::Source;
-use crate::replay::replayer::Verdict;
-use crate::replay::runner::TraceResult;
+use super::printable_lines;
+use crate::assessment::Assessment;
+use crate::replay::result::{Source, TraceResult};
+use crate::replay::verdict::Verdict;
 
 /// Renders a run as a `JUnit` XML document.
-pub(crate) fn render(summary: &Summary<'_>) -> String {
-    let run = &summary.assessment.run;
+pub(crate) fn render(assessment: &Assessment) -> String {
+    let run = &assessment.run;
     let mut report = Report::new(format!("fencepost-conformance: {}", printable(&run.hello.title())));
     report.set_time(run.elapsed);
-    report.add_test_suites(run_suite(summary));
-    let mut notes = summary.notes.clone();
-    if let Some(tested) = &summary.subjects.tested {
+    report.add_test_suites(run_suite(assessment));
+    let mut notes = assessment.notes.clone();
+    notes.extend(run.results.iter().filter_map(TraceResult::outcome_line));
+    if let Some(tested) = &assessment.tested {
         notes.extend(tested.judged.iter().flat_map(|judged| judged.table(&tested.excuse)));
         notes.extend(tested.left_out.iter().map(|sentence| format!("Not tested: {sentence}")));
     }
-    notes.extend(summary.subjects.diagnosis.lines());
+    notes.extend(assessment.diagnosis.lines());
     for protocol in Protocol::ALL {
         let mut suite = TestSuite::new(protocol.name());
-        let cases = summary.reported().filter(|result| result.protocol == protocol);
-        suite.add_test_cases(cases.map(|result| case(summary, result)));
+        let cases = assessment.reported().filter(|result| result.protocol == protocol);
+        suite.add_test_cases(cases.map(|result| case(assessment, result)));
         if !notes.is_empty() {
             suite.set_system_out(printable_lines(&notes.join("\n")));
         }
@@ -35,48 +36,49 @@ pub(crate) fn render(summary: &Summary<'_>) -> String {
     report.to_string().expect("writing XML to a string does not fail")
 }
 
-fn run_suite(summary: &Summary<'_>) -> Option<TestSuite> {
-    let problems = summary.problems();
+fn run_suite(assessment: &Assessment) -> Option<TestSuite> {
+    let problems = assessment.problems();
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
     status.set_message(printable(problems.first()?)).set_description(printable_lines(&problems.join("\n")));
-    let mut case = TestCase::new(if summary.subjects.tested.is_some() { "test" } else { "replay" }, status);
+    let mut case = TestCase::new(if assessment.tested.is_some() { "test" } else { "replay" }, status);
     case.set_classname("run");
     let mut suite = TestSuite::new("run");
     suite.add_test_case(case);
     Some(suite)
 }
 
-fn case(summary: &Summary<'_>, result: &TraceResult) -> TestCase {
+fn case(assessment: &Assessment, result: &TraceResult) -> TestCase {
     let skipped = |message: &str| {
         let mut status = TestCaseStatus::skipped();
         status.set_message(printable(message));
         status
     };
     let failed = |kind, message: &str, description: &str| {
-        if summary.assessment.is_listed(result) {
+        if assessment.is_listed(result) {
             return skipped(&format!("expected deviation at {message}"));
         }
         let mut status = TestCaseStatus::non_success(kind);
         status.set_message(printable(message)).set_description(printable_lines(description));
         status
     };
-    let status = match &result.verdict {
-        Some(Verdict::Passed) => TestCaseStatus::success(),
-        Some(Verdict::Failed(failure)) if summary.source(result) != Source::Trace => {
-            failed(NonSuccessKind::Failure, &failure.doing, &summary.remarks(result).join("\n"))
+    let status = match result.verdict() {
+        Verdict::Passed | Verdict::KnownBug { .. } => TestCaseStatus::success(),
+        Verdict::Failed(failure) => {
+            let is_check = matches!(result.source, Source::Smoke | Source::Promise { .. });
+            let message = if is_check { failure.headline() } else { format!("{}: {}", failure.at, failure.message()) };
+            let steps = super::failure::lines(failure, usize::MAX).into_iter().filter(|_| !is_check);
+            let lines = steps.chain(assessment.remarks(result)).chain(assessment.repetition(result));
+            let lines: Vec<_> = lines.map(|line| printable(&line)).collect();
+            failed(NonSuccessKind::Failure, &message, &lines.join("\n"))
         }
-        Some(Verdict::Failed(failure)) => {
-            let before = failure.before.iter().map(|step| format!("{} {} -> {}", step.step, step.doing, step.answered));
-            let lines: Vec<String> =
-                before.chain([format!("{}: {}", failure.at, failure.doing)]).chain(summary.remarks(result)).collect();
-            failed(NonSuccessKind::Failure, &format!("{}: {}", failure.at, failure.message()), &lines.join("\n"))
-        }
-        Some(Verdict::Broken(breakdown)) => {
+        Verdict::Broken(breakdown) => {
             failed(NonSuccessKind::Error, &breakdown.fault.message, &breakdown.fault.standard_error)
         }
-        Some(Verdict::Inconclusive(reason)) if summary.is_lost(result) => failed(NonSuccessKind::Error, reason, ""),
-        Some(Verdict::Inconclusive(reason)) => skipped(&format!("inconclusive: {reason}")),
-        None => skipped("not run"),
+        Verdict::Inconclusive(reason) if result.verdict().loss().is_some() => {
+            failed(NonSuccessKind::Error, &reason.to_string(), "")
+        }
+        Verdict::Inconclusive(reason) => skipped(&format!("inconclusive: {reason}")),
+        Verdict::NotRun => skipped("not run"),
     };
     let mut case = TestCase::new(result.id.as_str(), status);
     case.set_classname(result.protocol.name());

@@ -4,11 +4,11 @@ use std::fmt::{self, Write as _};
 
 use fencepost_fixtures::program::escape_markdown;
 
-use super::causes::Cause;
-use super::{Summary, Tested, some_ids};
+use crate::assessment::causes::Cause;
+use crate::assessment::diagnosis::KipResult;
+use crate::assessment::{Assessment, Tested, some_ids};
 use crate::exit::Exit;
-use crate::replay::annotation::Source;
-use crate::replay::replayer::Verdict;
+use crate::replay::result::{Source, TraceResult};
 
 /// The most bytes in each of the sections. GitHub drops a summary of more than 1 MiB.
 const SECTION_LIMIT: usize = 128 << 10;
@@ -16,25 +16,24 @@ const SECTION_LIMIT: usize = 128 << 10;
 const CELL_LIMIT: usize = 600;
 
 /// Renders a run as Markdown.
-pub(crate) fn render(summary: &Summary<'_>) -> String {
+pub(crate) fn render(assessment: &Assessment) -> String {
     let mut text = String::new();
     // Writing to a string does not fail.
-    let _ = write(&mut text, summary);
+    let _ = write(&mut text, assessment);
     text
 }
 
-fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
-    let assessment = summary.assessment;
+fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
     let totals = assessment.totals();
-    let compared = assessment.run.compared();
+    let compared = assessment.run.sum(|it| it.compared);
     writeln!(out, "### {}\n", cell(&assessment.run.hello.title()))?;
-    match summary.exit() {
+    match assessment.exit() {
         Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
-        exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), summary.reasons_for_exit())?,
+        exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), assessment.reasons_for_exit())?,
     }
-    section(out, "", summary.harms().iter().map(|harm| format!("- {}", cell(harm))))?;
-    section(out, "", summary.problems().iter().map(|problem| format!("- {}", cell(problem))))?;
-    section(out, "", summary.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
+    section(out, "", assessment.sentences().iter().map(|sentence| format!("- {}", cell(sentence))))?;
+    section(out, "", assessment.problems().iter().map(|problem| format!("- {}", cell(problem))))?;
+    section(out, "", assessment.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
     writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
     writeln!(out, "| ---: | ---: | ---: | ---: | ---: |")?;
     writeln!(
@@ -47,38 +46,44 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         "{} responses, {} rejections, {} states and {} functions compared.",
         compared.answers, compared.refusals, compared.states, compared.functions
     )?;
-    section(out, "", summary.subjects.diagnosis.lines().map(|line| format!("- {}", cell(&line))))?;
-    write_failures(out, summary)?;
-    summary.subjects.tested.iter().try_for_each(|tested| write_promises(out, tested))?;
-    if let Some((sentence, traces)) = summary.describe_known_bugs() {
+    write_failures(out, assessment)?;
+    section(
+        out,
+        "",
+        assessment.diagnosis.kips.iter().map(KipResult::sentence).map(|line| format!("- {}", cell(&line))),
+    )?;
+    assessment.tested.iter().try_for_each(|tested| write_promises(out, tested))?;
+    if let Some((sentence, traces)) = assessment.describe_known_bugs() {
         writeln!(out, "\n{sentence}")?;
         section(out, "", traces.iter().map(|result| format!("- `{}`: {}", result.id, cell(&result.title))))?;
     }
-    let advice = [summary.next_feature(), summary.compatibility_advice()];
-    section(out, "", summary.notes.iter().chain(advice.iter().flatten()).map(|note| format!("- {}", cell(note))))?;
-    let groups = summary.inconclusive().into_iter().map(|(reason, ids)| {
+    let outcomes = assessment.run.results.iter().filter_map(TraceResult::outcome_line);
+    let notes = outcomes.chain(assessment.notes.clone()).chain(assessment.advice());
+    section(out, "", notes.map(|note| format!("- {}", cell(&note))))?;
+    let groups = assessment.inconclusive(|_| true).into_iter().map(|(reason, ids)| {
         format!("| {} | {} | {} |", ids.len(), cell(&reason), cell(&some_ids(ids.iter().copied(), 2)))
     });
     section(out, "| inconclusive | reason | traces |\n| ---: | --- | --- |\n", groups)
 }
 
-fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
-    let listed = |result| if summary.assessment.is_listed(result) { "yes" } else { "" };
-    let broken = summary.breakdowns().into_iter().filter_map(|group| {
+fn write_failures(out: &mut String, assessment: &Assessment) -> fmt::Result {
+    let listed = |result| if assessment.is_listed(result) { "yes" } else { "" };
+    let broken = assessment.breakdowns().into_iter().filter_map(|group| {
         let result = group[0];
-        let Some(Verdict::Broken(breakdown)) = &result.verdict else { return None };
+        let breakdown = result.verdict().breakdown()?;
         let place = breakdown.at.map(|at| at.to_string()).unwrap_or_default();
         let message = cell(&breakdown.fault.with_standard_error());
         Some(format!("| `{}` | broken | {place} | {message} | {} | {} | |", result.id, listed(result), group.len()))
     });
-    let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule, harm, .. }| {
-        let is_promise = summary.source(shortest) == Source::Promise;
+    let failed = assessment.causes().into_iter().map(|Cause { shortest, failure, traces, rule, .. }| {
+        let is_promise = matches!(shortest.source, Source::Promise { .. });
+        let harm = failure.cause.headline().map(str::to_owned);
         let details =
-            if is_promise { Vec::new() } else { [vec![failure.message()], summary.remarks(shortest)].concat() };
+            if is_promise { Vec::new() } else { [vec![failure.message()], assessment.remarks(shortest)].concat() };
         let message = cell(&[Vec::from_iter(harm), details].concat().join("; "));
         let (id, at, count) = (&shortest.id, failure.at, traces.len());
         let at = match (at.step, at.within) {
-            _ if summary.source(shortest) != Source::Trace => String::new(),
+            _ if is_promise || shortest.source == Source::Smoke => String::new(),
             (step @ 1.., Some(request)) => format!("after step {step}, request {request} that must be rejected"),
             _ => at.to_string(),
         };
@@ -86,7 +91,15 @@ fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
     });
     let heading = "| trace | verdict | where | what | listed | traces with this cause | rule |\n\
                    | --- | --- | --- | --- | --- | ---: | --- |\n";
-    section(out, heading, broken.chain(failed))
+    section(out, heading, broken.chain(failed))?;
+    let causes = assessment.causes();
+    let new = causes.iter().map(|cause| cause.shortest).filter(|result| !assessment.is_listed(result));
+    let commands = new.filter_map(|result| assessment.repetition(result));
+    section(
+        out,
+        "These commands repeat the new failures:\n\n",
+        commands.map(|it| format!("    {}", super::printable_lines(&it).replace('\n', " "))),
+    )
 }
 
 fn write_promises(out: &mut String, Tested { judged, excuse, left_out, .. }: &Tested) -> fmt::Result {

@@ -220,8 +220,8 @@ pub(super) fn stuck_at(offset: i64) -> String {
 /// The batches of a trace's `log`, in which a missing offset stands for a record that the cleaner has removed.
 ///
 /// `appended` has the batches that the trace's producers wrote. One that lacks records is served as the cleaner leaves
-/// it. One with a tombstone or an empty value stays together too. Every other record is a batch of its own.
-pub(super) fn of_trace(log: &[Record], appended: &[Vec<Record>]) -> Vec<Batch> {
+/// it. If a log is truncated inside a plain batch, or a response `may_end` inside it, each of its records is a batch.
+pub(super) fn of_trace(log: &[Record], appended: &[Vec<Record>], may_end: impl Fn(Offset) -> bool) -> Vec<Batch> {
     let is_missing = |record: &Record| {
         let next = log.iter().position(|stored| stored.offset >= record.offset);
         next.is_some_and(|next| next > 0 && log[next].offset > record.offset && log[next].epoch >= record.epoch)
@@ -233,7 +233,8 @@ pub(super) fn of_trace(log: &[Record], appended: &[Vec<Record>]) -> Vec<Batch> {
     for (index, written) in appended.iter().enumerate().rev() {
         let removed: BTreeSet<i64> = written.iter().filter(|it| is_missing(it)).map(|it| it.offset.0).collect();
         let fits = |record| (log.contains(record) || is_missing(record)) && !is_covered(&batches, record);
-        if (!removed.is_empty() || written.iter().any(is_blank)) && written.iter().all(fits) {
+        let is_cut = written[1..].iter().any(|record| may_end(record.offset));
+        if (!is_cut || !removed.is_empty() || written.iter().any(is_blank)) && written.iter().all(fits) {
             // The last data batch holds the producer's state. So does its marker, if that has outlived its horizon.
             let producer = &written[0].producer;
             let mut later = appended[index + 1..].iter().flatten().filter(|record| record.producer == *producer);

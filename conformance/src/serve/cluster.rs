@@ -10,7 +10,7 @@ use super::exchange::{Exchange, OUT_OF_RANGE, current_leader_epoch, error_of, re
 use super::experience::Experience;
 use super::phase::{Leader, Phase, Start};
 use super::script::Script;
-use crate::replay::replayer::PastStep;
+use crate::replay::verdict::PastStep;
 
 /// A client may send one fetch before it validates its position, so only the second shows that it is idle.
 const IDLE_FETCHES: usize = 2;
@@ -189,7 +189,8 @@ impl Cluster {
         }
         let replica = &self.phase.replicas[broker];
         let log = replica.broker.view().log;
-        let batches = batch::of_trace(log, &self.appended);
+        let end = if let Answer::Fetched(Ok(fetched)) = &response { Some(fetched.high_watermark) } else { None };
+        let batches = batch::of_trace(log, &self.appended, |offset| self.batches_limit == 1 || end == Some(offset));
         let response = Response::batched(response, request, log, &batches, self.batches_limit);
         if let Question::Fetch(fetch) = request {
             self.remnant = response.has_only_a_remnant().then_some(fetch.offset.0);

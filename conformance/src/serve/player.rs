@@ -8,7 +8,7 @@ use super::exchange::Exchange;
 use super::outcome::Outcome;
 use super::phase::{Phase, Start};
 use super::script::Script;
-use crate::replay::replayer::PastStep;
+use crate::replay::verdict::PastStep;
 // A poisoned lock means that the play has panicked, and its result is then discarded.
 pub(super) use crate::replay::runner::lock;
 use crate::targets::Fault;

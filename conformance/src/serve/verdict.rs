@@ -14,36 +14,25 @@ use super::server::Traffic;
 use super::simulation::simulate;
 use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
-use crate::replay::annotation::Annotation;
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::design::Choice;
 use crate::replay::presence::Sign;
 use crate::replay::reason::Reason;
-use crate::replay::replayer::{Failure, Verdict};
+use crate::replay::verdict::{Failure, PastStep, Verdict};
 use crate::targets::Place;
-
-const REQUESTS_SHOWN: usize = 8;
 
 pub(super) struct Judgement {
     pub(super) verdict: Verdict,
     /// The outcome as the report shows it, if there is one.
     pub(super) outcome: Option<String>,
-    pub(super) annotation: Annotation,
-}
-
-impl Judgement {
-    /// For a play that a time-out has ended, although the client has what it needs.
-    pub(super) fn lost(why: String) -> Self {
-        let reason = Reason::Lost(why);
-        let mut judgement = Self::from(Verdict::Inconclusive(reason.to_string()));
-        judgement.annotation.reason = Some(reason);
-        judgement
-    }
+    pub(super) events: Vec<PastStep>,
+    /// What the play shows of KIP-320, if it is deciding.
+    pub(super) sign: Option<Sign>,
 }
 
 impl From<Verdict> for Judgement {
     fn from(verdict: Verdict) -> Self {
-        Self { verdict, outcome: None, annotation: Annotation::default() }
+        Self { verdict, outcome: None, events: Vec::new(), sign: None }
     }
 }
 
@@ -68,16 +57,19 @@ pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options:
 /// not serve.
 pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
     let outcome = &play.outcome;
-    let passed = |remark: &str| {
+    let passed = |verdict: Verdict, remark: &str| {
         if play.is_commit_late && !play.is_decisive {
-            return Judgement::lost("the client's last commit did not come within --step-timeout".to_owned());
+            let why = "the client's last commit did not come within --step-timeout".to_owned();
+            return Verdict::Inconclusive(Reason::Lost(why)).into();
         }
-        let not_reached = || Verdict::Inconclusive("not reached: the play ended before the decisive step".to_owned());
-        let verdict = if play.is_decisive { Verdict::Passed } else { not_reached() };
-        Judgement { outcome: Some(format!("{outcome}{remark}")), ..verdict.into() }
+        let not_reached = Verdict::Inconclusive("not reached: the play ended before the decisive step".into());
+        Judgement {
+            outcome: Some(format!("{outcome}{remark}")),
+            ..if play.is_decisive { verdict } else { not_reached }.into()
+        }
     };
     if outcome.is_safe() {
-        return passed("");
+        return passed(Verdict::Passed, "");
     }
     let fixed = simulate(script, Rules::STRICT);
     // A stall or false error is excused only if the program's last request came at the same step and broker as the
@@ -91,19 +83,14 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         })
     };
     if shares(&fixed) {
-        return passed("; the fixed variant cannot avoid this either");
+        return passed(Verdict::Passed, "; the fixed variant cannot avoid this either");
     }
     let design = Choice::new(Some(variant), &[]).design(Protocol::Consumer).expect("the command has checked it").name;
     let release = rules::of(Some(&design), None).expect("a valid design");
     if shares(&simulate(script, release)) {
         let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..release });
-        let mut judgement = if without_s15.outcome == *outcome {
-            passed(&format!("; known bug of {variant}"))
-        } else {
-            passed("; known bug S15")
-        };
-        judgement.annotation.has_known_bug = play.is_decisive;
-        return judgement;
+        let bug = if without_s15.outcome == *outcome { format!("of {variant}") } else { "S15".to_owned() };
+        return passed(Verdict::KnownBug { is_subject: false }, &format!("; known bug {bug}"));
     }
 
     let missing = missing_request(play, &fixed).map(|request| format!("never sent {}", request.describe_request()));
@@ -113,7 +100,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         script.keeps_its_leader() && fixed.exchanges.iter().any(has_epoch) && !play.exchanges.iter().any(has_epoch);
     let unfenced = is_unfenced
         .then(|| "sent Fetch without a leader epoch, so the broker could not report the election".to_owned());
-    let explanation: Vec<String> = play.cause.clone().or(unfenced).or(missing).into_iter().chain(rejected).collect();
+    let notes: Vec<String> = play.cause.clone().or(unfenced).or(missing).into_iter().chain(rejected).collect();
     let mismatch = Mismatch::Client { expected: (&fixed.outcome).into(), got: outcome.into() };
     let cause = Cause { operation: Some(script.situation()), mismatch };
     let difference = |got: &Outcome| Difference {
@@ -121,27 +108,12 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         expected: fixed.outcome.to_string(),
         got: got.to_string(),
     };
-    let failure = Failure {
-        // Expectation lists store the step, so it must not depend on when a line of output arrived.
-        at: Place::step(script.steps),
-        steps: script.steps,
-        doing: play.last_phase.to_string(),
-        differences: play.outcomes().map(difference).collect(),
-        before: play.history.clone(),
-        state_before: Vec::new(),
-        state_at: None,
-    };
-    Judgement {
-        verdict: Verdict::Failed(Box::new(failure)),
-        outcome: Some(outcome.to_string()),
-        annotation: Annotation {
-            cause: Some(cause),
-            explanation,
-            title_states_rule: true,
-            steps_shown: Some(REQUESTS_SHOWN),
-            ..Annotation::default()
-        },
-    }
+    let differences = play.outcomes().map(difference).collect();
+    // Expectation lists store the step, so it must not depend on when a line of output arrived.
+    let failure =
+        Failure::new(Place::step(script.steps), script.steps, play.last_phase.to_string(), differences, cause);
+    let failure = Failure { before: play.history.clone(), rule: Some(script.title.clone()), notes, ..failure };
+    Judgement { outcome: Some(outcome.to_string()), ..Verdict::from(failure).into() }
 }
 
 /// `None` unless the play harms a consumer that does not validate its position, and none that follows KIP-320.

@@ -146,6 +146,6 @@ fn a_fault_during_a_trace_is_attributed_to_the_broker() {
     });
     let report = Sandbox::new()
         .run(&format!("fencepost-conformance replay 'compaction/black-box/log-*' --bootstrap {address}"), 2);
-    assert_contains(&report, "BROKER BROKEN");
+    assert_contains(&report, ": broker error\n");
     assert!(!report.to_lowercase().replace("it needs a driver", "").contains("driver"), "{report}");
 }

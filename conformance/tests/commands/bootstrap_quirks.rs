@@ -39,11 +39,27 @@ impl Test {
 }
 
 #[test]
+fn a_topic_keeps_its_records_timestamps_with_the_settings_that_the_broker_knows() {
+    for (unknown, expected) in [
+        (None, "type=CreateTime before.max.ms=9223372036854775806 after.max.ms=9223372036854775806"),
+        (Some("before"), "type=CreateTime difference.max.ms=9223372036854775806"),
+        (Some(".max.ms"), "type=CreateTime"),
+        (Some("timestamp"), ""),
+    ] {
+        let test = Test::new();
+        test.broker.state().unknown_setting = unknown;
+        test.replay(&format!("{COMPACTION} {VALIDATION} {MOVE_LEADER}"), 0);
+        assert_eq!(test.broker.state().timestamp_settings, [expected.to_owned()].into());
+    }
+}
+
+#[test]
 fn an_old_broker_with_raft_terms_passes_and_is_cleaned_up() {
     let test = Test::new();
     let declined = "fencing/late-commit-after-second-revocation";
     let report = test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} {declined} {MOVE_LEADER}"), 2);
-    let start: Vec<_> = report.lines().skip(1).take(3).collect();
+    let start: Vec<_> =
+        report.lines().skip_while(|it| !it.starts_with("Covered")).skip(1).take(3).map(str::trim).collect();
     assert_eq!(
         start,
         [
@@ -79,9 +95,9 @@ fn a_read_behind_a_lagging_high_watermark_is_inconclusive() {
 #[test]
 fn a_lost_committed_epoch_fails_and_only_real_responses_are_counted() {
     let test = Test::new();
-    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), " 2 responses compared.");
+    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), "Covered: 2 responses (");
     test.broker.state().loses_committed_epochs = true;
-    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 1), "FAIL   step 1 of");
+    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 1), "  step 1 of");
     let report = test.replay(&format!("{COMMIT} {MOVE_LEADER} --max-version OffsetCommit=5"), 2);
     assert_contains(&report, "--max-version excludes OffsetCommit v6 to v9");
 }
@@ -147,7 +163,7 @@ fn broken_traces_are_grouped_and_can_be_listed_or_avoided() {
     let others = "consumer/commit/without-epochs fencing/classic-group/rebalance/first-member";
     let traces = format!("{COMPACTION} {VALIDATION} {others} {MOVE_LEADER}");
     let report = test.replay(&traces, 2);
-    for part in ["= 4 passed", "Produce v8 is invalid", "add --max-version Produce=7"] {
+    for part in ["  4 passed", "Produce v8 is invalid", "add --max-version Produce=7"] {
         assert_contains(&report, part);
     }
     assert!(test.broker.state().topics.is_empty());
@@ -161,7 +177,7 @@ fn broken_traces_are_grouped_and_can_be_listed_or_avoided() {
     let other = Test::new();
     other.broker.state().injected = test.broker.state().injected;
     other.sandbox.write("known.yaml", &list.replace("not explained yet", "a bug in the encoder"));
-    assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 0), "the expectation list allows: 3.");
+    assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 0), "1 passed, 0 failed, 3 known");
     other.broker.state().injected = None;
     assert_contains(&other.replay(&format!("{traces} --expect known.yaml"), 3), "log-start-stays passes");
 }
@@ -216,7 +232,7 @@ fn a_command_that_never_worked_fails_the_run() {
     let test = Test::new();
     for (command, problem) in [("exit 7", "failed (exit status: 7)"), ("true", "did not raise the leader epoch")] {
         let report = test.replay(&format!("{COMPACTION} {VALIDATION} --start-timeout 1 --move-leader '{command}'"), 2);
-        assert_contains(&report, "= 1 passed");
+        assert_contains(&report, "  1 passed");
         assert_contains(&report, &format!("the --move-leader command never succeeded. It {problem}"));
     }
 }
@@ -225,7 +241,7 @@ fn a_command_that_never_worked_fails_the_run() {
 fn a_command_can_finish_its_work_in_the_background() {
     // The subshell continues only when its parent has been reaped.
     let command = "(while kill -0 $$; do :; done; echo >> moved-$TOPIC) &";
-    assert_contains(&Test::new().replay(&format!("{VALIDATION} --move-leader '{command}'"), 0), "= 1 passed");
+    assert_contains(&Test::new().replay(&format!("{VALIDATION} --move-leader '{command}'"), 0), "  1 passed");
 }
 
 #[test]
@@ -272,7 +288,7 @@ fn a_rebalance_that_does_not_wait_fails_only_the_trace_about_waiting() {
     let test = Test::new();
     for (trace, exit, text) in [
         ("rebalance/join-waits-for-the-members", 1, "expected  no answer"),
-        ("commit/previous-generation", 0, "= 1 passed"),
+        ("commit/previous-generation", 0, "  1 passed"),
         ("commit/owner-while-others-join", 2, "ended without waiting"),
     ] {
         assert_contains(&test.replay(&format!("fencing/classic-group/{trace}"), exit), text);
@@ -290,7 +306,7 @@ fn a_named_commit_version_is_required_only_if_it_has_new_errors() {
     let test = Test::new();
     let trace =
         test.sandbox.run("fencepost-conformance show fencing/classic-group/commit/future-generation --format yaml", 0);
-    for (version, exit, text) in [(8, 0, "= 1 passed"), (9, 2, "the broker lacks OffsetCommit v9")] {
+    for (version, exit, text) in [(8, 0, "  1 passed"), (9, 2, "the broker lacks OffsetCommit v9")] {
         test.sandbox.write(
             "t.yaml",
             &trace.replace("\n- do: {commit: {", &format!("\n- do: {{commit: {{version: {version}, ")),
@@ -384,5 +400,8 @@ fn a_broker_without_kip_848_is_tested_by_the_commits_of_classic_groups() {
     // Other traces of this run race against real timers, and one that a busy machine loses makes the exit code 4.
     let command = format!("{command}; [ $(($? == 1 || $? == 4)) = 1 ]");
     // The mock accepts a commit before its member has the assignment.
-    assert_contains(&test.sandbox.run(&command, 0), "classic-group/commit/new-generation-without-assignment   FAIL");
+    assert_contains(
+        &test.sandbox.run(&command, 0),
+        "FAIL fencing/classic-group/commit/new-generation-without-assignment: ",
+    );
 }

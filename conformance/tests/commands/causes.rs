@@ -12,8 +12,8 @@ fn copies() -> Sandbox {
 #[test]
 fn a_cause_is_shown_once_with_its_count_rule_and_epoch_shift() {
     let report = copies().run("fencepost-conformance replay t --variant assignment-epoch-owned", 1);
-    assert_eq!(report.matches("FAIL").count(), 1);
-    for part in ["3 traces have this cause", "rule      KIP-1251", "epochs are shifted by +1"] {
+    assert_eq!(report.matches("\nFAIL fencing/").count(), 1);
+    for part in ["3 traces have this cause", "Rule: KIP-1251", "epochs are shifted by +1"] {
         assert_contains(&report, part);
     }
 }
@@ -21,9 +21,12 @@ fn a_cause_is_shown_once_with_its_count_rule_and_epoch_shift() {
 #[test]
 fn protocol_selects_traces() {
     let sandbox = copies();
-    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol fencing", 0), "3 planned");
-    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol consumer,fencing", 2), "3 planned");
-    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol consumer", 2), "0 planned");
+    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol fencing", 0), "  3 passed, 0 failed");
+    assert_contains(
+        &sandbox.run("fencepost-conformance replay t --protocol consumer,fencing", 2),
+        "  3 passed, 0 failed",
+    );
+    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol consumer", 2), "  0 passed, 0 failed");
 }
 
 #[test]

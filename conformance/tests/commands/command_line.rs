@@ -58,10 +58,7 @@ fn a_run_is_reported_as_markdown_junit_and_json() {
 
 #[test]
 fn traces_come_from_standard_input_too() {
-    assert_contains(
-        &run("replay - < my-trace.yaml", 0),
-        "1 planned = 1 passed + 0 failed + 0 inconclusive + 0 not run.",
-    );
+    assert_contains(&run("replay - < my-trace.yaml", 0), "PASS  1 passed, 0 failed, 0 known, 0 skipped");
 }
 
 #[test]

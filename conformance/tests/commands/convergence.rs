@@ -44,7 +44,7 @@ fn another_mistake_fails_with_its_harm_and_without_a_diagnosis() {
     ] {
         let report = replay_on_example(name, code, wrong, 2);
         assert_contains(&report, &format!("{name} is not tested conclusively"));
-        assert_contains(&report, &format!("more   the follower {harm}\n"));
+        assert_contains(&report, &format!(": the follower {harm}\n"));
         assert_eq!(report.matches(harm).count(), 1, "{report}");
         assert!(!report.contains("is that of") && !report.contains("behaves like"), "{report}");
     }
@@ -53,13 +53,14 @@ fn another_mistake_fails_with_its_harm_and_without_a_diagnosis() {
 #[test]
 fn any_way_to_the_leaders_log_passes() {
     for truncation in [TRUNCATION, "self.truncate(len(self.log) - 1)"] {
-        assert_contains(&replay_example(TRUNCATION, truncation, 0), " + 0 failed + 0 inconclusive");
+        assert_contains(&replay_example(TRUNCATION, truncation, 0), " 0 failed, 0 known, 0 skipped");
     }
 }
 
 #[test]
-fn an_idle_follower_passes_nothing() {
-    assert_contains(&replay_example("follower.fetch(name, replicas[record[\"leader\"]])", "pass", 1), "= 0 passed");
+fn an_idle_follower_fails_every_trace_in_which_it_must_act() {
+    // In eight traces, a right follower ends with the log that it had before it copied anything.
+    assert_contains(&replay_example("follower.fetch(name, replicas[record[\"leader\"]])", "pass", 1), "FAIL  8 passed");
 }
 
 #[test]
@@ -70,8 +71,8 @@ fn a_follower_that_copies_the_whole_log_again_fails() {
 #[test]
 fn a_follower_that_never_converges_fails_and_is_not_broken() {
     let line = "fencepost-conformance replay 'replication/convergence/*' --variant kip-101";
-    assert_contains(&Sandbox::new().run(line, 1), "failed + 0 inconclusive");
-    assert_contains(&replay_example(TRUNCATION, "self.truncate(end)", 1), "failed + 0 inconclusive");
+    assert_contains(&Sandbox::new().run(line, 1), "failed, 0 known, 0 skipped\n");
+    assert_contains(&replay_example(TRUNCATION, "self.truncate(end)", 1), "failed, 0 known, 0 skipped\n");
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
     ] {
         let sandbox = with_edit(right, wrong);
         let report = sandbox.run(&format!("{TEST} {EDITED} --count 4"), 1);
-        assert_contains(&report, &format!("/promise/{promise}   FAIL"));
+        assert_contains(&report, &format!("  FAIL   {promise} "));
         assert!(report.split("FAIL").all(|failure| failure.matches(" -> ").count() <= 12), "{report}");
         assert!(promise != "one-owner" || report.contains("KIP-1251 is not tested"), "{report}");
         sandbox.run(&format!("{SAVED} {EDITED} history-fencing-{promise}-*"), 1);
@@ -132,14 +132,14 @@ fn the_reference_names_an_upgrade_that_it_lacks() {
     sandbox
         .write("rebalancing.yaml", &trace.replace("\nstart:", "\n- join_group: {id: j, member: c, owned: []}\nstart:"));
     let report = sandbox.run("fencepost-conformance replay rebalancing.yaml", 2);
-    assert!(report.contains("does not implement the upgrade") && !report.contains("BROKEN"), "{report}");
+    assert!(report.contains("does not implement the upgrade") && !report.contains("ERROR fencing"), "{report}");
 }
 
 #[test]
 fn a_comparison_keeps_a_kip_only_if_a_sequence_needs_it() {
     let fuzz = |design, seed: u64, exit| {
         let flags = format!(
-            "--protocol fencing --seed {seed} --count 1 {}",
+            "--variant 4.4 --protocol fencing --seed {seed} --count 1 {}",
             target(design, &json!({ "kinds": ["wire"], "features": ["targets", "timers", "transactions"] }))
         );
         Sandbox::new().run(&format!("fencepost-conformance fuzz {flags}"), exit)

@@ -22,7 +22,7 @@ fn an_invalid_document_in_a_stream_fails_the_run() {
     let sandbox = Sandbox::new();
     sandbox.write("stream", &format!("schema: 9\n---\n{TRACE}"));
     let output = sandbox.run(&format!("fencepost-conformance replay - {PASSING} < stream"), 2);
-    assert_contains(&output, "2 planned = 2 passed");
+    assert_contains(&output, "  2 passed, 0 failed");
     assert_contains(&output, "standard input:1:9");
     assert_contains(&sandbox.run(": | fencepost-conformance replay -", 2), "contains no trace");
 }

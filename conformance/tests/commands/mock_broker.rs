@@ -53,6 +53,10 @@ pub(crate) struct State {
     /// A file `moved-TOPIC` here has one byte per leader change. A file `compact-TOPIC` turns the cleaner on.
     pub(crate) directory: PathBuf,
     pub(crate) always_compacts: bool,
+    /// It refuses a topic with a setting whose name contains this.
+    pub(crate) unknown_setting: Option<&'static str>,
+    /// The settings `message.timestamp.*` of each created topic, without that prefix.
+    pub(crate) timestamp_settings: std::collections::BTreeSet<String>,
     /// Changes each record before it is stored.
     pub(crate) alters: Option<fn(&mut Record)>,
     pub(crate) loses_committed_epochs: bool,
@@ -247,8 +251,14 @@ impl State {
                 let is_default = topic.replication_factor < 0 && topic.assignments.is_empty();
                 let code =
                     if is_default { ResponseError::InvalidReplicationFactor.code() } else { exchange.error_code() };
-                let name = topic.name;
+                let is_unknown =
+                    self.unknown_setting.is_some_and(|it| topic.configs.iter().any(|own| own.name.contains(it)));
+                let (name, code) = (topic.name, if is_unknown { ResponseError::InvalidConfig.code() } else { code });
                 if code == 0 {
+                    let settings = topic.configs.iter().filter_map(|it| {
+                        Some(format!("{}={}", it.name.strip_prefix("message.timestamp.")?, it.value.as_deref()?))
+                    });
+                    self.timestamp_settings.insert(settings.collect::<Vec<_>>().join(" "));
                     self.topics.entry(name.to_string()).or_default();
                 }
                 let result = m::create_topics_response::CreatableTopicResult::default()

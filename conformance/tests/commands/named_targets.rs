@@ -120,7 +120,7 @@ fn a_plain_run_reports_its_kips_in_every_format_and_keeps_its_exit_code() {
         let (sandbox, target) = (Sandbox::new(), target(design, hello));
         let flags = format!("--protocol fencing --compatible-with {design} --json r.json --markdown r.md");
         let report = sandbox.run(&format!("fencepost-conformance replay {flags} {target}"), 0);
-        assert_contains(report.lines().nth_back(1).unwrap(), line);
+        assert_contains(&report, line);
         assert_contains(&sandbox.read("r.md"), line);
         let json: Value = serde_json::from_str(&sandbox.read("r.json")).unwrap();
         assert_eq!(json["kips"][0]["result"], result);
@@ -179,5 +179,5 @@ fn a_failed_setup_names_no_variant() {
     sandbox.write("setup.yaml", &trace.replace("setup: []", "setup: [{append: {records: [{key: null, value: v}]}}]"));
     let report =
         sandbox.run(&format!("fencepost-conformance replay setup.yaml {}", target("kafka-4.4", &json!({}))), 1);
-    assert!(report.contains("Nothing compared") && !report.contains("behaves like"), "{report}");
+    assert!(report.contains("Covered: nothing") && !report.contains("behaves like"), "{report}");
 }

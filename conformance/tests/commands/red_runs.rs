@@ -1,4 +1,4 @@
-//! The end of a red report names the new failures, and gives advice that does not hide them.
+//! A red report names the new failures, and gives advice that does not hide them.
 
 use crate::sandbox::{BUG, Sandbox, assert_contains};
 
@@ -6,11 +6,11 @@ use crate::sandbox::{BUG, Sandbox, assert_contains};
 fn new_failures_come_before_a_stale_list() {
     let (sandbox, arguments) = (Sandbox::new(), "'fencing/epoch-check/*' --expect list.yaml");
     sandbox.replay("fence", &format!("{arguments} --update-expect"), 3);
-    assert!(sandbox.replay("fence", arguments, 3).ends_with("exit 3  the expectation list is stale\n"));
+    assert!(sandbox.replay("fence", arguments, 3).ends_with("(exit code 3: the expectation list is stale)\n"));
     let report = sandbox.replay("text epoch-check/newer-epoch", &format!("{arguments} {BUG} --markdown r.md"), 3);
-    let end = report.split_once("\nNew failures:\n").expect("a list").1;
-    assert!(end.starts_with("    fencing/epoch-check/newer-epoch"), "{end}");
-    assert!(end.ends_with("exit 3  3 new failures; the expectation list is stale\n"), "{end}");
+    assert_contains(report.lines().next().expect("a line"), " fails 3 tests: ");
+    assert_contains(&report, "\nFAIL fencing/epoch-check/newer-epoch");
+    assert!(report.ends_with("(exit code 3: 3 new failures; the expectation list is stale)\n"), "{report}");
     assert!(!report.contains("--update-expect"), "{report}");
     assert_contains(&sandbox.read("r.md"), "(exit 3): 3 new failures;");
 }

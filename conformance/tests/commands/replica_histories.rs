@@ -35,8 +35,9 @@ fn a_follower_that_trusts_a_returning_leader_fails_a_short_history_until_it_is_r
     assert_contains(&sandbox.run(&format!("{REPLAY}/minority/'ea-w-fb-*'"), 1), "kept a divergent record");
     let report = sandbox.run(&format!("{TEST} --count 80 --allow follows-unclean-leader,high-watermark-safe"), 1);
     let (steps, rest) = report.split_once("saved as ").expect("a saved history");
-    let steps = steps.split_once("/promise/follows-minority-leader   FAIL").expect("the promise's failure").1;
-    assert_eq!(steps.lines().filter(|line| line.get(5..6) == Some(":")).count(), 8, "{report}");
+    let steps =
+        steps.split_once("FAIL replication/promise/follows-minority-leader: ").expect("the promise's failure").1;
+    assert_eq!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count(), 8, "{report}");
     let repeat = format!("{TEST} --saved-only {}", rest.lines().next().expect("a path"));
     assert_contains(&sandbox.run(&repeat, 1), "follows-minority-leader  broken");
     sandbox.write("driver.py", EXAMPLE);
@@ -61,10 +62,7 @@ fn each_unsafe_high_watermark_fails_although_the_logs_converge() {
         assert_contains(&example_with(changes).run(&format!("{REPLAY}/'{traces}'"), 1), harm);
     }
     let report = example_with(&never_falls).run(&format!("{TEST} --count 20"), 1);
-    assert!(
-        report.contains("/promise/high-watermark-safe   FAIL") && report.matches("broken in").count() == 1,
-        "{report}"
-    );
+    assert!(report.contains("  FAIL   high-watermark-safe ") && report.matches("broken in").count() == 1, "{report}");
 }
 
 #[test]
@@ -76,10 +74,11 @@ fn a_high_watermark_that_is_hidden_or_never_rises_is_not_tested() {
 }
 
 #[test]
-fn a_driver_with_two_replicas_is_judged_on_those() {
+fn a_driver_with_two_replicas_is_judged_on_those_if_the_user_allows_it() {
     for replicas in ["dict(A=Replica(), B=Replica())", "dict(A=Replica(), B=(b := Replica()), C=b)"] {
         let sandbox = example_with(&[("{name: Replica() for name in names}", replicas)]);
-        assert_contains(&sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'"), 0), "runs only two replicas");
+        // Nothing but the user's word tells such a driver from one whose third replica is wrong.
+        sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'; test $? -ne 0"), 0);
         sandbox.run(&format!("{TEST} --count 20 --allow third-replica,follows-minority-leader"), 0);
     }
 }

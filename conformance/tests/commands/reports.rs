@@ -157,7 +157,7 @@ fn a_failed_write_to_standard_output_is_an_error() {
 fn a_failed_report_leaves_no_earlier_result_and_shows_in_the_other_reports() {
     let sandbox = Sandbox::new();
     sandbox.run("fencepost-conformance replay my-trace.yaml --json r.json", 0);
-    let line = format!("trap '' XFSZ; ulimit -f 2; fencepost-conformance replay my-trace.yaml {REPORTS}");
+    let line = format!("trap '' XFSZ; ulimit -f 3; fencepost-conformance replay my-trace.yaml {REPORTS}");
     assert_contains(&sandbox.run(&line, 2), "1 passed");
     assert_contains(&sandbox.read("r.json"), "did not finish");
     assert_contains(&sandbox.read("r.md"), "cannot write r.json");

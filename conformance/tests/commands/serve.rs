@@ -25,12 +25,12 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_contains(&report, "known bug S15");
     assert_contains(&report, "consumer/commit/pair-restarts-after-growth: records skipped silently (offsets 3, 4)");
     assert_contains(&report, "OffsetCommit (offset 5, no leader epoch) -> ok");
-    assert_contains(&report, "note      committed offset 5 without its leader epoch");
+    assert_contains(&report, "Note: committed offset 5 without its leader epoch");
     assert_contains(&report, "consumer/s20/same-leader-returns: records skipped silently (offsets 3, 4)");
-    assert_contains(&report, "note      sent Fetch without a leader epoch");
-    assert_eq!(report.matches("   FAIL   ").count(), 8, "plays with one cause are shown once: {report}");
+    assert_contains(&report, "Note: sent Fetch without a leader epoch");
+    assert_eq!(report.matches("\nFAIL consumer/").count(), 8, "plays with one cause are shown once: {report}");
     assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
-    assert_contains(&report, "49 planned = 14 passed + 28 failed + 7 inconclusive");
+    assert_contains(&report, "14 passed, 30 failed, 1 known, 7 skipped");
 }
 
 /// The command line of a consumer in `clients/wrong/gaps.py`.
@@ -51,8 +51,11 @@ fn a_file_with_a_transaction_also_gets_one_batch_per_response() {
     assert_contains(&report, "consumer/own: correct");
     assert_contains(&report, "consumer/batch-by-batch/own: false alarm");
     // An id selects one play.
-    assert_contains(&serve(&format!("consumer/{id}"), "ReaderGivesUpInALongAbort", 0), "1 planned");
-    assert_contains(&serve(&format!("consumer/batch-by-batch/{id}"), "ReaderGivesUpInALongAbort", 1), "1 planned");
+    assert_contains(&serve(&format!("consumer/{id}"), "ReaderGivesUpInALongAbort", 0), "Covered: 1 response ");
+    assert_contains(
+        &serve(&format!("consumer/batch-by-batch/{id}"), "ReaderGivesUpInALongAbort", 1),
+        "Covered: 1 response ",
+    );
 }
 
 #[test]
@@ -152,8 +155,8 @@ fn a_client_that_needs_another_api_gets_the_list_and_no_verdict() {
 #[test]
 fn a_crash_is_attributed_to_the_client() {
     let report = serve(&format!("{CONTROL} -- false"), 2);
-    assert_contains(&report, &format!("{CONTROL}   CLIENT BROKEN"));
-    assert_contains(&report, "1 failed (1 with a client error)");
+    assert_contains(&report, &format!("ERROR {CONTROL}: client error"));
+    assert_contains(&report, "0 skipped, 1 error");
     assert!(!report.to_lowercase().contains("driver"), "{report}");
 }
 
@@ -209,7 +212,7 @@ fn a_programs_control_characters_are_escaped() {
     let sandbox = Sandbox::new();
     sandbox.write("loud.sh", &format!("{CONSUMER} alarm | sed -u 's/^error/& \x1b[2J/'"));
     let report = sandbox.run(&format!("fencepost-conformance serve {CONTROL} -- sh loud.sh"), 1);
-    assert!(report.contains("note      printed `error \\u{1b}[2J") && !report.contains('\x1b'), "{report}");
+    assert!(report.contains("Note: printed `error \\u{1b}[2J") && !report.contains('\x1b'), "{report}");
 }
 
 #[test]

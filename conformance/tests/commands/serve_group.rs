@@ -14,12 +14,11 @@ fn a_correct_member_passes_under_both_protocols() {
     let scenarios =
         "group/handover group/leave group/fenced 'group/*removed' 'group/*join-*' 'group/revoke/*' --jobs 8";
     let report = serve(&format!("{scenarios} -- {MEMBER} consumer"), 0);
-    assert_contains(&report, "22 planned = 16 passed + 0 failed + 6 inconclusive");
-    assert_contains(&report, "KIP-1251 is not tested");
-    assert_contains(&report, "5  applies only to the classic protocol");
-    assert_contains(&report, "1  not reached: the program does not use $INSTANCE");
+    assert_contains(&report, "16 passed, 0 failed, 0 known, 6 skipped");
+    assert_eq!(report.matches(": applies only to the classic protocol").count(), 5, "{report}");
+    assert_contains(&report, ": not reached: the program does not use $INSTANCE");
     // `group/fenced` is named, but applies only to the other protocol.
-    assert_contains(&serve(&format!("{scenarios} -- {MEMBER} eager"), 2), "22 planned = 20 passed + 0 failed");
+    assert_contains(&serve(&format!("{scenarios} -- {MEMBER} eager"), 2), "20 passed, 0 failed, 0 known, 2 skipped");
 }
 
 #[test]
@@ -62,6 +61,31 @@ fn each_rule_fails_on_its_planted_bug() {
 /// The command for a member of `conformance/clients/wrong`.
 fn flawed(name: &str, protocol: &str) -> String {
     format!("python3 -B \"$CRATE/clients/wrong/flaws.py\" {name} {protocol}")
+}
+
+#[test]
+fn a_listed_harm_does_not_hide_a_later_one_in_the_same_play() {
+    let sandbox = Sandbox::new();
+    let member = "
+import sys
+from flaws import KeepsAnOldPosition, Member, Position
+class Mine(KeepsAnOldPosition if 'repeats' in sys.argv else Member):
+    def store(self, record):
+        self.stored[record.partition] = Position(record.offset + 1, 7)
+Mine('consumer').run()
+";
+    sandbox.write("mine.py", member);
+    let serve = |flags: &str, flaw: &str, exit| {
+        let member = format!("env PYTHONPATH=\"$CRATE/clients/wrong\" python3 -B mine.py {flaw}");
+        sandbox.run(
+            &format!("fencepost-conformance serve --group group/handover --expect k.yaml {flags} -- {member}"),
+            exit,
+        )
+    };
+    serve("--update-expect", "", 3);
+    sandbox.write("k.yaml", &sandbox.read("k.yaml").replace("not explained yet", "It is known."));
+    assert_contains(&serve("", "", 0), "KNOWN  group/handover");
+    assert_contains(&serve("", "repeats", 3), "wrong leader epoch; outcome: expected correct, got repeated records");
 }
 
 #[test]
@@ -117,8 +141,8 @@ fn a_users_scenario_is_played_and_a_race_that_does_not_happen_is_not_reached() {
         2,
     );
     assert_contains(&report, "Nothing in race.yaml was compared (not reached: ");
-    assert_contains(&report, "mine/moves   pass");
-    assert_contains(&report, "mine/race   inconclusive   not reached: no commit request got FENCED_MEMBER_EPOCH");
+    assert_contains(&report, "PASS   mine/moves");
+    assert_contains(&report, "SKIP   mine/race: not reached: no commit request got FENCED_MEMBER_EPOCH");
     sandbox.write("race.yaml", "id: mine/race\ntitle: Race\nsteps:\n  - assign: [7]\n");
     assert_contains(&sandbox.run("fencepost-conformance serve --group race.yaml -- true", 2), "race.yaml: line 4");
 }

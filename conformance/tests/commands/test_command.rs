@@ -27,7 +27,7 @@ pub(crate) fn with_mistake(example: &str, (code, replacement): (&str, &str)) -> 
 pub(crate) fn assert_is_caught(example: &str, mistake: (&str, &str), count: u64, promise: &str) {
     let sandbox = with_mistake(example, mistake);
     let report = sandbox.run(&format!("{TEST} {WRONG} --count {count} --out saved"), 1);
-    assert_contains(&report, &format!("/promise/{promise}   FAIL"));
+    assert_contains(&report, &format!("  FAIL   {promise} "));
     assert_fails_again(&sandbox, WRONG, RIGHT);
 }
 
@@ -45,7 +45,7 @@ fn every_format_has_the_harm_each_promise_and_what_was_not_tested() {
     let sandbox = with_mistake(COORDINATOR, STRICT);
     let text = sandbox.run(&format!("{TEST} {WRONG} --count 3 --junit r.xml --markdown r.md --json r.json"), 1);
     let harm = "but its commit with that epoch is refused";
-    assert_contains(text.lines().next().expect("a line"), harm);
+    assert_contains(text.lines().next().expect("a line"), "has the bug that KIP-1251 fixed: an owner's commit was");
     for report in [text, sandbox.read("r.xml"), sandbox.read("r.md"), sandbox.read("r.json")] {
         for part in [harm, "one-owner", "converges", "Declare the feature", "history-fencing-owner-accepted-"] {
             assert_contains(&report, part);

@@ -203,7 +203,7 @@ fn ctrl_c() -> Result<(), Failed> {
     }
     let status = child.wait()?;
     check(status.code() == Some(4), (status, &report))?;
-    check(report.contains("1 planned = 0 passed + 0 failed + 0 inconclusive + 1 not run"), &report)?;
+    check(report.contains("0 passed, 0 failed, 0 known, 0 skipped, 1 not run"), &report)?;
     check(ends(&own_id)?, "the driver still runs")?;
     check(ends(&grandchild_id)?, "what the driver started still runs")
 }

@@ -121,7 +121,7 @@ def fuzz_agrees(protocol: str, variant: str, classes: str, count: int) -> bool:
     """The variant builds on Kafka 4.4, so skip the sequences on which the plain release differs from 4.4."""
     seeds, skipped = range(count), 0
     while seeds and (result := fuzz(protocol, variant, [classes], seeds)).returncode:
-        difference = re.search(r"^Seed (\d+) differs", result.stdout, re.MULTILINE)
+        difference = re.search(r"; seed (\d+) differs", result.stdout, re.MULTILINE)
         seed = int(difference[1]) if difference else None
         if seed is None or fuzz(protocol, "kafka-4.4", [], range(seed, seed + 1)).returncode != 1:
             return report(f"fuzz against {variant}", False, result.stdout)

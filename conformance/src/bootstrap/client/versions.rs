@@ -22,6 +22,13 @@ pub(crate) struct VersionCap {
     highest: i16,
 }
 
+impl std::fmt::Display for VersionCap {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let version = if self.highest < 0 { "off".to_owned() } else { self.highest.to_string() };
+        write!(out, "{}={version}", api_name(self.key))
+    }
+}
+
 impl FromStr for VersionCap {
     type Err = String;
 

@@ -58,6 +58,8 @@ pub(super) struct Built {
     pub(super) resources: Resources,
     /// The broker's value for each epoch of the history.
     pub(super) epochs: Vec<i32>,
+    /// True if the broker has stamped a record with its own clock.
+    pub(super) has_append_time: bool,
     /// The time that stands for a timestamp of 0.
     pub(super) time_origin_ms: i64,
 }
@@ -108,9 +110,9 @@ impl Histories {
     fn build(&self, history: &History) -> Result<Built> {
         let client = &self.namespace.client;
         let mut resources = Resources::new(&self.namespace);
-        let partition = resources.topic(self.replicas(history)?, &[])?;
+        let partition = resources.timed_topic(self.replicas(history)?, &[])?;
         let (epochs, time_origin_ms) = (vec![partition.leader_epoch], now_ms());
-        let mut built = Built { partition, resources, epochs, time_origin_ms };
+        let mut built = Built { partition, resources, epochs, time_origin_ms, has_append_time: false };
         for (entry, offset) in history.log.iter().zip(0..) {
             self.advance(&mut built, entry.epoch)?;
             let (id, partition) = (entry.id.as_str(), &built.partition);
@@ -126,7 +128,9 @@ impl Histories {
                     let mut record =
                         Record::new(Offset(0), timestamp, Some(&produced::key(offset)), Some(id.as_bytes()));
                     record.headers = produced::headers(id.as_bytes());
-                    check(partition.produce(vec![record], producer)?.error_code)?;
+                    let response = partition.produce(vec![record], producer)?;
+                    check(response.error_code)?;
+                    built.has_append_time |= response.log_append_time_ms > 0;
                 }
             }
             let end = client.retry(|| {

@@ -30,8 +30,8 @@ use self::coordinator::Coordinator;
 use self::file::Saved;
 use self::replicas::Replicas;
 use super::Subject;
-use crate::report::kips::Criterion;
-use crate::report::promises::{Breach, Judged, Promise};
+use crate::assessment::kips::Criterion;
+use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
 
@@ -51,6 +51,8 @@ pub(crate) trait Judge {
     const COUNT: u64;
     const PROMISES: &'static [Promise];
     const KIPS: &'static [Criterion];
+    /// The bugs that the histories can find, and rule out.
+    const BUG_TESTS: &'static [BugTest];
 
     /// The histories of one seed. Users store seeds, so a history never changes, and new inputs go into a further one.
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Self::Step>>;
@@ -71,6 +73,7 @@ pub(crate) struct Mode {
     pub(crate) features: &'static [Feature],
     pub(crate) count: u64,
     pub(crate) promises: &'static [Promise],
+    pub(crate) bug_tests: &'static [BugTest],
     pub(crate) bugs: fn(&Design) -> BTreeSet<&'static str>,
     /// Parses the text of a saved history, and returns its length.
     parse: fn(&str) -> Result<usize, YamlError>,
@@ -89,6 +92,7 @@ impl Mode {
             features: J::FEATURES,
             count: J::COUNT,
             promises: J::PROMISES,
+            bug_tests: J::BUG_TESTS,
             bugs: J::bugs,
             parse: |text| file::steps::<J::Step>(text).map(|steps| steps.len()),
             random: run::random::<J>,
@@ -124,6 +128,8 @@ pub(crate) struct Stage<'a> {
     /// The settings for `reset`.
     pub(crate) settings: Settings<'a>,
     pub(crate) excuses: Excuses,
+    /// The bugs that the user has named. If there are any, only their promises are judged.
+    pub(crate) named: Vec<&'static BugTest>,
     /// The values of `--allow`.
     pub(crate) allowed: &'a [String],
     pub(crate) address: Option<Address>,
@@ -137,6 +143,8 @@ pub(crate) struct Excuses {
     pub(crate) bugs: BTreeSet<&'static str>,
     /// No breach of this promise is excused. Related bugs share a cause, and its name can depend on the release.
     pub(crate) except: Option<&'static str>,
+    /// The Kafka bugs that a run for other bugs does not judge.
+    pub(crate) unnamed: BTreeSet<&'static str>,
 }
 
 /// What a run has reached so far.
@@ -233,6 +241,9 @@ impl Observed {
         excuses: &Excuses,
         describe: impl FnOnce() -> (String, Vec<String>),
     ) -> bool {
+        if bug.is_some_and(|bug| excuses.unnamed.contains(bug)) {
+            return false;
+        }
         if let Some(bug) = bug.filter(|bug| excuses.bugs.contains(bug) && excuses.except != Some(promise)) {
             self.excused.insert(bug, promise);
             return false;

@@ -1,7 +1,6 @@
 //! Plays the histories of many seeds, or repeats a saved one, and adds up what they have shown.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
 use fencepost_fixtures::program::write_new_file;
@@ -9,9 +8,8 @@ use fencepost_fixtures::program::write_new_file;
 use super::file::{self, Saved};
 use super::shrink::shrink;
 use super::{End, Example, Judge, Observed, Output, Stage};
+use crate::assessment::promises::{Judged, PromiseResult};
 use crate::replay::harms::{ANY_HISTORY, history_name};
-use crate::report::printable_path;
-use crate::report::promises::{Judged, PromiseResult};
 use crate::targets::Fault;
 
 /// A broker's assignor can depend on the random topic ids. If half of them hide a bug, it then passes once in 65,536 runs.
@@ -33,9 +31,11 @@ struct Tally<S> {
 }
 
 impl<S: Clone> Tally<S> {
-    /// With a `focus`, only that promise is judged.
+    /// With a `focus` or with named bugs, only their promises are judged.
     fn new<J: Judge<Step = S>>(stage: &Stage<'_>) -> Self {
-        let promises = J::PROMISES.iter().filter(|it| stage.progress.focus.is_none_or(|name| name == it.name));
+        let is_named = |name| stage.named.is_empty() || stage.named.iter().any(|test| test.promise == name);
+        let is_judged = |name| stage.progress.focus.is_none_or(|focus| focus == name) && is_named(name);
+        let promises = J::PROMISES.iter().filter(|it| is_judged(it.name));
         let promises = promises.map(|promise| PromiseResult::new(*promise, stage.allowed)).collect();
         let judged = Judged::new(J::SUBJECT.protocol(), promises, J::KIPS);
         Self { judged, examples: BTreeMap::new(), excused: BTreeMap::new(), refusal: None, without_result: 0 }
@@ -57,6 +57,7 @@ impl<S: Clone> Tally<S> {
             for &(_, harm, bug) in played.harms.iter().filter(|(promise, ..)| *promise == name) {
                 // A broker's assignor can depend on the random topic ids, so its bug shows in other histories each time.
                 let varies = bug.is_some() && stage.address.is_some();
+                result.bugs.insert(bug);
                 result.harms.add(harm, bug, &if varies { ANY_HISTORY.to_owned() } else { history_name(seed, index) });
             }
             // A known bug is named only if it explains every breach, and a saved file must be able to pass.
@@ -148,7 +149,7 @@ pub(super) fn random<J: Judge>(
         }
         let text = file::write(Some(promise), example.breach.bug, &example.history);
         let saved = output.save(&format!("{}-{promise}-{}", J::SUBJECT, example.seed), &text);
-        example.breach.saved = saved.as_deref().map(printable_path);
+        example.breach.saved = saved;
     }
     tally.finish(is_whole)
 }
@@ -188,14 +189,17 @@ pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
         judged.situations.clear();
     }
     judged.gap = judged.gap.or(gap);
-    Judged { file: Some(printable_path(&saved.path)), ..judged }
+    Judged { file: Some(saved.path.display().to_string()), ..judged }
 }
 
 impl Output<'_> {
     /// Writes `history-NAME.yaml`, and never replaces another file.
-    pub(crate) fn save(&mut self, name: &str, text: &str) -> Option<PathBuf> {
+    pub(crate) fn save(&mut self, name: &str, text: &str) -> Option<String> {
         let path = self.folder.join(format!("history-{name}.yaml"));
         let written = write_new_file(&path, text);
-        written.map_err(|error| self.errors.push(format!("cannot write {}: {error}", path.display()))).ok()
+        written
+            .map_err(|error| self.errors.push(format!("cannot write {}: {error}", path.display())))
+            .ok()
+            .map(|it| it.display().to_string())
     }
 }

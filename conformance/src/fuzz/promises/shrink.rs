@@ -2,7 +2,7 @@
 
 use super::coordinator::CONVERGES;
 use super::{Example, Judge, Stage};
-use crate::report::promises::Breach;
+use crate::assessment::promises::Breach;
 use crate::targets::Fault;
 
 /// Deletes steps while the history still breaks `promise`, and still tests it. A fault leaves the example valid.

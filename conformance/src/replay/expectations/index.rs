@@ -6,7 +6,7 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::pattern;
 
 use super::Entry;
-use crate::replay::runner::TraceResult;
+use crate::replay::result::TraceResult;
 
 /// The entries of a list, each with its position.
 #[derive(Default)]

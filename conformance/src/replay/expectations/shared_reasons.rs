@@ -7,9 +7,7 @@ use fencepost_fixtures::TraceId;
 use super::file::Item;
 use super::index::Entries;
 use super::{Entry, Expectations, UNEXPLAINED, is_listable};
-use crate::replay::annotation::{Annotations, loss};
-use crate::replay::cause;
-use crate::replay::runner::TraceResult;
+use crate::replay::result::{TraceResult, by_cause, by_fault};
 
 const PREFIX: &str = "same cause as ";
 
@@ -33,21 +31,15 @@ impl<'a> Entries<'a> {
 
 impl Expectations {
     /// The reasons for the failures that have no entry yet. Only the first of each cause asks for an explanation.
-    pub(super) fn new_reasons<'a>(
-        &self,
-        results: &[&'a TraceResult],
-        annotations: &Annotations,
-    ) -> BTreeMap<&'a TraceId, String> {
+    pub(super) fn new_reasons<'a>(&self, results: &[&'a TraceResult]) -> BTreeMap<&'a TraceId, String> {
         let (mut reasons, entries) = (BTreeMap::new(), self.index());
         let unlisted = || results.iter().copied().filter(|result| entries.get(&result.id).is_none());
-        let failed = cause::group(unlisted(), annotations).into_iter();
-        let failed = failed.map(|failures| failures.into_iter().map(|(result, _)| result).collect::<Vec<_>>());
-        let broken = cause::group_broken(unlisted().filter(|result| is_listable(result, annotations)), annotations);
+        let broken = by_fault(unlisted().filter(|result| is_listable(result)));
         let mut lost: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (why, result) in unlisted().filter_map(|result| Some((loss(annotations, &result.id)?, result))) {
+        for (why, result) in unlisted().filter_map(|result| Some((result.verdict().loss()?, result))) {
             lost.entry(why).or_default().push(result);
         }
-        for group in failed.chain(broken).chain(lost.into_values()) {
+        for group in by_cause(unlisted()).into_iter().chain(broken).chain(lost.into_values()) {
             let first = &group[0].id;
             reasons.extend(group.iter().map(|result| (&result.id, format!("{PREFIX}{first}"))));
             reasons.insert(first, UNEXPLAINED.to_owned());

@@ -1,15 +1,14 @@
 //! Tests expectation lists: an entry that does not match its result exactly is reported as stale, with its line.
 
 use std::path::Path;
-use std::time::Duration;
 
 use fencepost_fixtures::Protocol;
 
 use super::{Checked, Expectations};
 use crate::protocols::playable::Difference;
-use crate::replay::annotation::Annotations;
-use crate::replay::replayer::{Counts, Failure, Verdict};
-use crate::replay::runner::TraceResult;
+use crate::replay::cause::Mismatch;
+use crate::replay::result::{Source, TraceResult};
+use crate::replay::verdict::{Failure, Verdict};
 use crate::targets::Place;
 
 const LIST: &str = "\
@@ -21,33 +20,13 @@ const LIST: &str = "\
 ";
 
 fn result(id: &str, verdict: Verdict) -> TraceResult {
-    TraceResult {
-        id: id.parse().expect("an id"),
-        title: String::new(),
-        protocol: Protocol::Fencing,
-        holds_for: Vec::new(),
-        verdict: Some(verdict),
-        compared: Counts::default(),
-        not_compared: Counts::default(),
-        operations: 0,
-        elapsed: Duration::ZERO,
-    }
+    TraceResult::new(&id.parse().expect("an id"), "", Protocol::Fencing, Source::Trace, verdict.into())
 }
 
 fn failed(at: Place, got: &str) -> Verdict {
-    Verdict::Failed(Box::new(Failure {
-        at,
-        steps: 7,
-        doing: String::new(),
-        differences: vec![Difference {
-            part: "answer".to_owned(),
-            expected: "error STALE_MEMBER_EPOCH".to_owned(),
-            got: got.to_owned(),
-        }],
-        before: Vec::new(),
-        state_before: Vec::new(),
-        state_at: None,
-    }))
+    let [part, expected, own] = ["answer", "error STALE_MEMBER_EPOCH", got].map(str::to_owned);
+    let differences = vec![Difference { part, expected, got: own }];
+    Failure::new(at, 7, String::new(), differences, Mismatch::Check(got.to_owned()).into()).into()
 }
 
 fn list(text: &str) -> Expectations {
@@ -55,7 +34,7 @@ fn list(text: &str) -> Expectations {
 }
 
 fn check(text: &str, results: &[TraceResult]) -> Checked {
-    list(text).check(&results.iter().collect::<Vec<_>>(), &Annotations::new(), false)
+    list(text).check(&results.iter().collect::<Vec<_>>(), false)
 }
 
 fn stale(text: &str, result: TraceResult) -> String {
@@ -98,13 +77,13 @@ fn an_entry_that_names_no_trace_is_stale() {
 #[test]
 fn an_entry_outside_a_filtered_run_is_ignored() {
     let results = [result("fencing/another", Verdict::Passed)];
-    let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), &Annotations::new(), true);
+    let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), true);
     assert_eq!(checked, Checked::default());
 }
 
 #[test]
 fn a_listed_trace_that_was_not_compared_is_stale() {
-    let says = stale(LIST, result("fencing/late-commit", Verdict::Inconclusive("no timers".to_owned())));
+    let says = stale(LIST, result("fencing/late-commit", Verdict::Inconclusive("no timers".into())));
     assert!(says.contains("could not be compared: no timers"), "{says}");
 }
 
@@ -137,11 +116,11 @@ fn an_updated_list_keeps_reasons_and_asks_for_the_missing_ones() {
         result("fencing/right", Verdict::Passed),
     ];
     let results: Vec<&TraceResult> = results.iter().collect();
-    let updated = list(LIST).with_entries_for(&results, &Annotations::new(), false);
+    let updated = list(LIST).with_entries_for(&results, false);
     assert_eq!(updated.entries().count(), 2);
     let kept = updated.index().get(&results[0].id).expect("it fails");
     assert_eq!((kept.step.as_str(), kept.reason.as_str()), ("6", "The fast path does not look at ownership."));
-    let checked = updated.check(&results, &Annotations::new(), false);
+    let checked = updated.check(&results, false);
     assert_eq!(checked.listed.len(), 2);
     assert_eq!(checked.stale, ["kafka.yaml: fencing/new: no reason is given"]);
 }
@@ -163,16 +142,14 @@ fn an_empty_file_is_an_empty_list() {
 fn rewritten(text: &str, results: &[TraceResult]) -> String {
     let file = tempfile::NamedTempFile::new().expect("a file");
     let list = Expectations::parse(file.path(), text).expect("a list");
-    list.with_entries_for(&results.iter().collect::<Vec<_>>(), &Annotations::new(), false)
-        .write()
-        .expect("a writable file");
+    list.with_entries_for(&results.iter().collect::<Vec<_>>(), false).write().expect("a writable file");
     std::fs::read_to_string(file.path()).expect("a readable file")
 }
 
 #[test]
 fn an_update_keeps_the_entries_of_traces_that_were_not_compared() {
     assert_eq!(rewritten(LIST, &[]), LIST);
-    assert_eq!(rewritten(LIST, &[result("fencing/late-commit", Verdict::Inconclusive(String::new()))]), LIST);
+    assert_eq!(rewritten(LIST, &[result("fencing/late-commit", Verdict::Inconclusive(String::new().into()))]), LIST);
 }
 
 #[test]

@@ -37,15 +37,9 @@ impl<V: Playable> Run<'_, V> {
         }
         let expected_phrase =
             function.outcome.as_ref().map_or_else(|error| format!("error {error}"), V::outcome_phrase);
-        let failure = Failure {
-            at,
-            steps: 0,
-            doing: V::call_phrase(&function.call),
-            differences: vec![Difference { part: "outcome".to_owned(), expected: expected_phrase, got: got_phrase }],
-            before: Vec::new(),
-            state_before: V::given_phrases(&function.given),
-            state_at: None,
-        };
-        Err(End::Wrong(Box::new(failure), Cause::new::<V>(&function.call, Mismatch::of_results::<V, _>(expected, got))))
+        let differences = vec![Difference { part: "outcome".to_owned(), expected: expected_phrase, got: got_phrase }];
+        let cause = Cause::new::<V>(&function.call, Mismatch::of_results::<V, _>(expected, got));
+        let failure = Failure::new(at, 0, V::call_phrase(&function.call), differences, cause);
+        Err(End::Wrong(Box::new(Failure { state_before: V::given_phrases(&function.given), ..failure })))
     }
 }

@@ -77,7 +77,7 @@ impl<V: Playable> Run<'_, V> {
             difference.part += " after the refusals";
         }
         let doing = "check that the refused requests did not change the state".to_owned();
-        let cause = Cause { operation: None, mismatch: Mismatch::of_states::<V>(before, &after, &self.unseen) };
+        let cause = Cause::from(Mismatch::of_states::<V>(before, &after, &self.unseen));
         Err(End::wrong(behaviour, at, number, doing, (differences, cause), state.map(|state| (number, state))))
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use fencepost_reference::coordinator::ErrorCode;
 
-use crate::replay::replayer::PastStep;
+use crate::replay::verdict::PastStep;
 use crate::scenarios::{Partition, Partitions};
 use crate::serve::coordinator::{Call, Reply};
 

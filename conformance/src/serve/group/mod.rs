@@ -20,7 +20,7 @@ mod steps;
 mod traps;
 mod waste;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
@@ -39,15 +39,13 @@ use super::verdict::Judgement;
 use super::{Options, Served, listen};
 use crate::protocols::panics::contain;
 use crate::protocols::playable::Difference;
-use crate::replay::annotation::Annotation;
-use crate::replay::cause::{Cause, Mismatch};
-use crate::replay::replayer::{Breakdown, Failure, PastStep, Verdict};
-use crate::replay::runner::TraceResult;
+use crate::replay::cause::Mismatch;
+use crate::replay::reason::Reason;
+use crate::replay::result::{Source, TraceResult};
+use crate::replay::verdict::{Failure, PastStep, Replay, Verdict};
 use crate::scenarios::{GroupProtocol, Scenario};
 use crate::targets::{Fault, FaultKind, Place};
 
-/// The number of events that the text report shows before a violation.
-const EVENTS_SHOWN: usize = 12;
 /// The most restarts of a program that exits after each error.
 const RESTARTS_LIMIT: usize = 50;
 /// The time that a second member gets to show that it is still there.
@@ -73,7 +71,10 @@ struct Habits {
 }
 
 struct Play {
+    /// If the play has failed, this has its first violation.
     end: End,
+    /// The violations after the first.
+    further: Vec<Violation>,
     step: usize,
     /// The events that concern the violation.
     events: Vec<PastStep>,
@@ -85,7 +86,9 @@ struct Play {
 }
 
 pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_played: &(dyn Fn() + Sync)) -> Served {
-    let planned = |scenario: &Scenario| TraceResult::planned(&scenario.id, &scenario.title, Protocol::Fencing);
+    let planned = |scenario: &Scenario| {
+        TraceResult::new(&scenario.id, &scenario.title, Protocol::Fencing, Source::Trace, Replay::default())
+    };
     let served = Mutex::new(Served::new(Protocol::Fencing, scenarios.iter().map(planned).collect()));
     let (next, is_hopeless, habits) = (AtomicUsize::new(0), AtomicBool::new(false), Habits::default());
     // The scenarios whose failure a seek would explain.
@@ -138,6 +141,7 @@ fn skip_for(scenario: &Scenario, client: Option<GroupProtocol>) -> Option<End> {
 fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits) -> Play {
     let unplayed = |end| Play {
         end,
+        further: Vec::new(),
         step: 0,
         events: Vec::new(),
         all_events: Vec::new(),
@@ -172,7 +176,7 @@ fn play_on(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_>,
     // Two members in one program look like one that breaks the rules, until the first sends its next request.
     let (ended, may_have_second) = (Moment::now(), !lock(&server.backend().0).superseded.is_empty());
     while may_have_second
-        && matches!(end, End::Failed(_))
+        && (matches!(end, End::Failed(_)) || !lock(&server.backend().0).violations.is_empty())
         && unsupported(server).is_none()
         && ended.elapsed() < SECOND_MEMBER_TIME
     {
@@ -203,9 +207,19 @@ fn play_on(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_>,
         habits.protocol.get_or_init(|| used);
     }
     habits.seeks.fetch_or(stage.program_seeks, Ordering::Relaxed);
-    let partition = if let End::Failed(violation) = &end { violation.partition } else { None };
-    let (events, all_events) = (stage.history.about(partition), stage.history.about(None));
-    Play { end, step: stage.history.step, events, all_events, restarts: stage.restarts, waste: stage.waste, remarks }
+    let mut violations = std::mem::take(&mut stage.violations);
+    if let End::Failed(last) = &end {
+        violations.push((last.clone(), stage.history.about(last.partition)));
+    }
+    let (mut violations, mut events) = (violations.into_iter(), Vec::new());
+    if !matches!(end, End::Broken(_))
+        && let Some((first, before)) = violations.next()
+    {
+        (end, events) = (End::Failed(first), before);
+    }
+    let (further, all_events) = (violations.map(|(violation, _)| violation).collect(), stage.history.about(None));
+    let (step, restarts, waste) = (stage.history.step, stage.restarts, stage.waste);
+    Play { end, further, step, events, all_events, restarts, waste, remarks }
 }
 
 /// Ends the run if the program needs something that no scenario offers.
@@ -300,12 +314,13 @@ fn judge(
     let waste = plays.iter().fold(Waste::default(), |sum, play| sum + play.waste);
     let mut play = plays.into_iter().min_by_key(rank).expect("`--repeat` is at least 1");
     let events = std::mem::take(&mut play.all_events);
-    let may_be_a_seek = may_seek && matches!(&play.end, End::Failed(violation) if violation.harm.may_be_a_seek());
+    let first = if let End::Failed(violation) = &play.end { Some(violation) } else { None };
+    let may_be_a_seek = may_seek && first.into_iter().chain(&play.further).any(|it| it.harm.may_be_a_seek());
     if may_be_a_seek {
         play.remarks.push("no play showed a seek; if the application seeks back, use --allow-repeats".to_owned());
     }
     let mut judgement = describe(scenario, play, count, failed);
-    judgement.annotation.events = events;
+    judgement.events = events;
     let restarted = (restarts > 0).then(|| format!("restarts after an error that the scenario caused: {restarts}"));
     for note in restarted.into_iter().chain(waste.remarks()) {
         judgement.outcome = Some(judgement.outcome.map_or(note.clone(), |outcome| format!("{outcome}; {note}")));
@@ -316,39 +331,28 @@ fn judge(
 /// The verdict for the worst of `count` plays, of which `failed` failed.
 fn describe(
     scenario: &Scenario,
-    Play { end, step, events, remarks, .. }: Play,
+    Play { end, further, step, events, remarks, .. }: Play,
     count: usize,
     failed: usize,
 ) -> Judgement {
     let Violation { harm, mut detail, .. } = match end {
         End::Failed(violation) => violation,
         End::Passed => return Verdict::Passed.into(),
-        End::Lost(why) => return Judgement::lost(why),
-        End::Inconclusive(reason) => return Verdict::Inconclusive(reason).into(),
-        End::Broken(fault) => {
-            return Verdict::Broken(Box::new(Breakdown { at: Some(Place::step(step)), fault })).into();
-        }
+        End::Lost(why) => return Verdict::Inconclusive(Reason::Lost(why)).into(),
+        End::Inconclusive(reason) => return Verdict::Inconclusive(reason.into()).into(),
+        End::Broken(fault) => return Verdict::broken(Some(Place::step(step)), fault).into(),
     };
     if count > 1 {
         detail = format!("{detail} (failed in {failed} of {count} plays)");
     }
     let (expected, got) = ("correct", <&str>::from(harm));
-    let failure = Failure {
-        // Expectation lists store the step and the message, so neither may depend on timing.
-        at: Place::step(scenario.steps.len()),
-        steps: scenario.steps.len(),
-        doing: scenario.title.clone(),
-        differences: vec![Difference { part: "outcome".into(), expected: expected.into(), got: got.into() }],
-        before: events,
-        state_before: Vec::new(),
-        state_at: None,
-    };
-    let annotation = Annotation {
-        cause: Some(Cause { operation: None, mismatch: Mismatch::Client { expected, got } }),
-        rests_on: vec![harm.rule().to_owned()],
-        explanation: [detail.clone()].into_iter().chain(remarks).collect(),
-        steps_shown: Some(EVENTS_SHOWN),
-        ..Annotation::default()
-    };
-    Judgement { verdict: Verdict::Failed(Box::new(failure)), outcome: Some(detail), annotation }
+    let others: BTreeSet<_> = further.iter().map(|it| <&str>::from(it.harm)).filter(|other| *other != got).collect();
+    let difference = |got: &str| Difference { part: "outcome".into(), expected: expected.into(), got: got.into() };
+    let (differences, steps) = ([got].into_iter().chain(others).map(difference).collect(), scenario.steps.len());
+    let cause = Mismatch::Client { expected, got }.into();
+    // Expectation lists store the step and the message, so neither may depend on timing.
+    let failure = Failure::new(Place::step(steps), steps, scenario.title.clone(), differences, cause);
+    let notes = [detail.clone()].into_iter().chain(further.into_iter().map(|it| it.detail)).chain(remarks).collect();
+    let failure = Failure { before: events, rule: Some(harm.rule().to_owned()), notes, ..failure };
+    Judgement { outcome: Some(detail), ..Verdict::from(failure).into() }
 }

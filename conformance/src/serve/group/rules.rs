@@ -59,6 +59,13 @@ impl Harm {
         }
     }
 
+    /// False if a play can go on after this harm, to find others. After a lost record or a second reader, every later
+    /// event may be only its effect.
+    pub(super) fn ends_the_play(self) -> bool {
+        use Harm::{Exit, Invention, ReleasedRead, Repeat, Rewind, Skip, Stall};
+        matches!(self, ReleasedRead | Rewind | Skip | Repeat | Stall | Exit | Invention)
+    }
+
     /// True if a correct client does the same when its application seeks back just before a release.
     pub(super) fn may_be_a_seek(self) -> bool {
         matches!(self, Self::FallInRelease | Self::Uncommitted | Self::TooLow)

@@ -17,6 +17,7 @@ use super::traps::{Traits, Traps};
 use super::waste::{Tenure, Waste};
 use crate::protocols::fencing::adapter;
 use crate::replay::design::Choice;
+use crate::replay::verdict::PastStep;
 use crate::scenarios::{GroupProtocol, PARTITIONS, Partition, Partitions, RequestKind, Scenario};
 use crate::serve::Options;
 use crate::serve::coordinator::{Call, Group, Reply};
@@ -37,6 +38,8 @@ pub(super) struct Stage {
     pub(super) progress: Progress,
     pub(super) history: History,
     pub(super) end: Option<End>,
+    /// The first violation of each kind that has not ended the play, with the events until then.
+    pub(super) violations: Vec<(Violation, Vec<PastStep>)>,
     /// The partitions in the client's latest report. A heartbeat without the field repeats them.
     reported: Partitions,
     pub(super) fenced_heartbeats: usize,
@@ -86,6 +89,7 @@ impl Stage {
             progress: Progress::new(scenario, options),
             history: History::default(),
             end: None,
+            violations: Vec::new(),
             reported: Partitions::new(),
             fenced_heartbeats: 0,
             relies_on_member_id: false,
@@ -131,8 +135,13 @@ impl Stage {
     }
 
     pub(super) fn judge(&mut self, result: Result<(), Violation>) {
-        if let Err(violation) = result {
-            self.finish(End::Failed(violation));
+        match result {
+            Err(violation) if violation.harm.ends_the_play() => self.finish(End::Failed(violation)),
+            Err(violation) if self.end.is_none() && self.violations.iter().all(|(it, _)| it.harm != violation.harm) => {
+                let events = self.history.about(violation.partition);
+                self.violations.push((violation, events));
+            }
+            _ => {}
         }
     }
 

@@ -191,6 +191,12 @@ impl Group<'_> {
         } else {
             if works {
                 self.count(FORMER_OWNER_REFUSED);
+                // Kafka would have kept the epoch in which the member gave these up, and would accept the commit.
+                let excuses = &self.members[&name].excuses;
+                let exposed: Vec<_> = (&taken - accepted).iter().filter_map(|it| excuses.get(it).copied()).collect();
+                for finding in exposed {
+                    self.count(finding);
+                }
             }
             for partition in &taken & accepted {
                 self.judge_zombie(commit, partition);

@@ -15,14 +15,14 @@ use super::members::Known;
 use super::{FORMER_OWNER_REFUSED, KIP_1251};
 use crate::replay::bugs::fixes;
 
-const SECOND_REVOCATION: &str = "zombie-commit";
-const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
-const REJOIN: &str = "commit-after-rejoin";
+pub(super) const SECOND_REVOCATION: &str = "zombie-commit";
+pub(super) const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
+pub(super) const REJOIN: &str = "commit-after-rejoin";
 pub(super) const FENCED_REJOIN: &str = "KAFKA-19233";
 /// Until this change, the response with a second revocation also has a new epoch. If it is lost, the member is fenced.
 pub(super) const FENCED_IN_REVOCATION: &str = "KAFKA-19974";
 
-/// The finding for each partition that a member has given up in its current epoch.
+/// The finding for each partition that a member has given up in its current epoch, or in the heartbeat that began it.
 pub(super) type Excuses = BTreeMap<Partition, &'static str>;
 
 /// The finding that explains why a heartbeat has kept the epoch, although the member no longer has `released`.
@@ -55,15 +55,14 @@ pub(super) fn bugs(design: &Design) -> BTreeSet<&'static str> {
 impl Group<'_> {
     /// Call this after each accepted heartbeat.
     pub(super) fn note_causes(&mut self, name: Name, before: &Known, joins: bool) {
-        let after = &self.members[&name].known;
-        if after.epoch != before.epoch {
+        if self.members[&name].known.epoch != before.epoch {
             self.member(name).excuses.clear();
-            return;
         }
+        let after = &self.members[&name].known;
         let bugs = &self.excuses.bugs;
         let has_smaller = bugs.contains(SMALLER_SUBSCRIPTION) || !bugs.contains(SECOND_REVOCATION);
         let mut found = Vec::new();
-        for commit in self.commits.in_flight.keys().filter(|it| (it.member, it.epoch) == (name, after.epoch)) {
+        for commit in self.commits.in_flight.keys().filter(|it| (it.member, it.epoch) == (name, before.epoch)) {
             // A heartbeat after the handover cannot have caused it.
             let taken = self.taken(commit);
             let released = commit.partitions.keys().filter(|it| !after.owned.contains(it) && !taken.contains(it));

@@ -28,14 +28,15 @@ use std::collections::BTreeSet;
 use fencepost_fixtures::variants::design::Design;
 
 use self::commits::Sent;
+use self::findings::{REJOIN, SECOND_REVOCATION, SMALLER_SUBSCRIPTION};
 use self::history::Step;
 use self::offsets::Inputs;
 use super::shrink::minimize;
 use super::{End, Example, Judge, Observed, Stage};
+use crate::assessment::kips::Criterion;
+use crate::assessment::promises::{BugTest, Promise};
+use crate::assessment::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
 use crate::fuzz::Subject;
-use crate::report::kips::Criterion;
-use crate::report::promises::Promise;
-use crate::report::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
 use crate::targets::{Fault, Feature, Hello};
 
 const ONE_OWNER: &str = "one-owner";
@@ -73,6 +74,12 @@ impl Judge for Coordinator {
         outcomes: Some([OLDER_OWNER_REFUSED, OLDER_OWNER_ACCEPTED]),
         hidden_by: &[ONE_OWNER, OWNER_ACCEPTED, FORMER_OWNER_REFUSED],
     }];
+    const BUG_TESTS: &'static [BugTest] = &[
+        BugTest { bug: KIP_1251, promise: OWNER_ACCEPTED, exposed_in: &[OLDER_OWNER_ACCEPTED] },
+        BugTest { bug: SECOND_REVOCATION, promise: FORMER_OWNER_REFUSED, exposed_in: &[SECOND_REVOCATION] },
+        BugTest { bug: SMALLER_SUBSCRIPTION, promise: FORMER_OWNER_REFUSED, exposed_in: &[SMALLER_SUBSCRIPTION] },
+        BugTest { bug: REJOIN, promise: FORMER_OWNER_REFUSED, exposed_in: &[REJOIN] },
+    ];
 
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
         let features = &hello.features;

@@ -257,6 +257,7 @@ impl Ledger {
         } else {
             (Harm::Uncommitted, format!("released {partition} at offset {committed}"))
         };
+        self.owed = 0;
         Err(harm.at(partition, format!("the client {deed}, so the next owner repeats {again}")))
     }
 
@@ -381,42 +382,44 @@ impl Ledger {
         // A lower commit does no harm if only markers and removed records lie between the two.
         let is_below = |other| offset < other && (offset < self.start || self.log.has_record(offset..other));
         let last_epoch = last.filter(|last| self.received.contains(&last.offset.0)).map(|last| last.epoch.0);
-        let (harm, context) = if is_below(floor) && !self.is_staged {
-            (Harm::Rewind, format!("although the previous owner had committed offset {floor}"))
+        let fall = fall.filter(|_| is_below(committed) && !self.is_staged);
+        let wrong = if is_below(floor) && !self.is_staged {
+            Some((Harm::Rewind, format!("although the previous owner had committed offset {floor}")))
         } else if offset > next
             && let Some((_, later)) = self.overtaken()
         {
             let skipped = range(next, later.min(offset));
-            (
-                Harm::Skip,
-                format!(
-                    "after the application got {partition} offset {later}, although nobody had processed {skipped}"
-                ),
-            )
+            let got = format!("after the application got {partition} offset {later}");
+            Some((Harm::Skip, format!("{got}, although nobody had processed {skipped}")))
         } else if offset > next && !self.sent.contains(&next) {
-            (Harm::Skip, format!("although nobody had fetched or processed {}", range(next, offset)))
+            Some((Harm::Skip, format!("although nobody had fetched or processed {}", range(next, offset))))
         } else if offset > next {
-            (Harm::Ahead, format!("before the application got {}; a crash would lose data", range(next, offset)))
+            Some((Harm::Ahead, format!("before the application got {}; a crash would lose data", range(next, offset))))
         } else if offset > processed {
-            (Harm::Ahead, format!("while the application was processing offset {processed}; a crash would lose it"))
-        } else if let Some(epoch) = last_epoch.filter(|epoch| leader_epoch >= 0 && leader_epoch != *epoch) {
-            (Harm::WrongEpoch, format!("with leader epoch {leader_epoch}, although its last record has epoch {epoch}"))
+            Some((
+                Harm::Ahead,
+                format!("while the application was processing offset {processed}; a crash would lose it"),
+            ))
         } else {
-            let fall = if is_below(committed) && !self.is_staged { fall } else { None };
-            self.seeks.carry_on(offset);
-            if let Some(harm) = fall {
-                self.seeks.lower_commit(offset, violation(harm, format!("after it had committed {committed}")));
-            }
-            if offset > committed {
-                // A commit that an answer has overtaken still follows a record that the application got.
-                let evidence = if last_epoch.is_some() { 1 } else { LOW_COMMITS };
-                self.low_commits = if self.log.has_record(offset..processed) { self.low_commits + evidence } else { 0 };
-                self.has_committed_since_answer = true;
-            }
-            (self.committed, self.own_commit) = (offset, self.own_commit.max(offset));
-            return Ok(());
+            last_epoch.filter(|epoch| leader_epoch >= 0 && leader_epoch != *epoch).map(|epoch| {
+                (
+                    Harm::WrongEpoch,
+                    format!("with leader epoch {leader_epoch}, although its last record has epoch {epoch}"),
+                )
+            })
         };
-        Err(violation(harm, context))
+        self.seeks.carry_on(offset);
+        if let Some(harm) = fall {
+            self.seeks.lower_commit(offset, violation(harm, format!("after it had committed {committed}")));
+        }
+        if offset > committed {
+            // A commit that an answer has overtaken still follows a record that the application got.
+            let evidence = if last_epoch.is_some() { 1 } else { LOW_COMMITS };
+            self.low_commits = if self.log.has_record(offset..processed) { self.low_commits + evidence } else { 0 };
+            self.has_committed_since_answer = true;
+        }
+        (self.committed, self.own_commit) = (offset, self.own_commit.max(offset));
+        wrong.map_or(Ok(()), |(harm, context)| Err(violation(harm, context)))
     }
 }
 

@@ -1,37 +1,43 @@
 //! Shortens a failure to what differs. `--verbose` and the report files have the whole failure.
 
-use crate::replay::replayer::Failure;
+use super::verdict::Failure;
 
 /// A text of up to this many characters is shown whole.
 const WIDTH: usize = 160;
 /// The characters that are kept on each side of a difference.
 const CONTEXT: usize = 30;
 
-pub(super) fn abridged(failure: &Failure) -> Failure {
-    let mut failure = failure.clone();
-    // The state of a function trace is its input.
-    if failure.steps > 0 {
-        failure.state_before.clear();
+impl Failure {
+    pub(crate) fn abridged(&self) -> Self {
+        let mut failure = self.clone();
+        // The state of a function trace is its input.
+        if failure.steps > 0 {
+            failure.state_before.clear();
+        }
+        // The bytes only repeat a difference in the decoded log.
+        if failure.differences.iter().any(|difference| difference.part == "log") {
+            failure.differences.retain(|difference| difference.part != "bytes");
+        }
+        for difference in &mut failure.differences {
+            [difference.expected, difference.got] = differing_parts(&difference.expected, &difference.got);
+        }
+        let earlier = failure.before.iter_mut().flat_map(|step| [&mut step.doing, &mut step.answered]);
+        for text in earlier.chain([&mut failure.doing]) {
+            *text = without_middle(&text.chars().collect::<Vec<_>>());
+        }
+        failure
     }
-    // The bytes only repeat a difference in the decoded log.
-    if failure.differences.iter().any(|difference| difference.part == "log") {
-        failure.differences.retain(|difference| difference.part != "bytes");
-    }
-    for difference in &mut failure.differences {
-        [difference.expected, difference.got] = differing_parts(&difference.expected, &difference.got);
-    }
-    let earlier = failure.before.iter_mut().flat_map(|step| [&mut step.doing, &mut step.answered]);
-    for text in earlier.chain([&mut failure.doing]) {
-        *text = without_middle(&text.chars().collect::<Vec<_>>());
-    }
-    failure
-}
 
-/// The operation and its first difference, on one line.
-pub(super) fn first_difference(failure: &Failure) -> String {
-    let mut failure = abridged(failure);
-    failure.differences.truncate(1);
-    format!("{} -> {}", failure.doing, failure.message().trim_start_matches("answer: ").trim_start_matches("outcome: "))
+    /// The harm or the broken promise, or else the operation and its first difference, on one line.
+    pub(crate) fn headline(&self) -> String {
+        let first_difference = || {
+            let mut failure = self.abridged();
+            failure.differences.truncate(1);
+            let message = failure.message();
+            format!("{} -> {}", failure.doing, message.trim_start_matches("answer: ").trim_start_matches("outcome: "))
+        };
+        self.cause.headline().map_or_else(first_difference, str::to_owned)
+    }
 }
 
 /// Leaves out the start and the end that two long texts have in common.

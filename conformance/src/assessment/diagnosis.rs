@@ -4,7 +4,6 @@ use fencepost_fixtures::TraceId;
 use serde::Serialize;
 
 use super::parts::FENCED_FOLLOWER;
-use crate::replay::annotation::Annotations;
 use crate::replay::bugs::subject_of;
 use crate::replay::presence::{Presence, Sign, decide};
 
@@ -13,8 +12,6 @@ pub(crate) struct Diagnosis {
     /// The bugs that the user has named.
     pub(crate) bugs: Vec<BugResult>,
     pub(crate) kips: Vec<KipResult>,
-    /// True if the report starts with the bugs.
-    pub(crate) has_bugs_first: bool,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -70,7 +67,7 @@ pub(crate) enum KipStatus {
 }
 
 impl BugResult {
-    pub(super) fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self) -> String {
         format!("{} is {}: {}.", subject_of(self.name), self.result, self.reason)
     }
 }
@@ -107,9 +104,13 @@ impl KipResult {
         (self.is_partial, self.lacks_judges) = (true, true);
     }
 
+    /// True if the run has not touched what the KIP is about.
+    pub(crate) fn is_untouched(&self) -> bool {
+        self.weight == Weight::Nothing
+    }
+
     /// KIP-320 for a consumer under `serve`. One missed truncation breaks it, whatever the consumer's mistake is.
-    pub(crate) fn of_plays(annotations: &Annotations) -> Self {
-        let signs: Vec<_> = annotations.iter().filter_map(|(id, annotation)| Some((id, annotation.sign?))).collect();
+    pub(crate) fn of_plays(signs: Vec<(&TraceId, Sign)>) -> Self {
         let missed = signs.iter().find(|(_, sign)| *sign == Sign::AsBug).map(|(id, _)| *id);
         let (presence, traces) = decide(&[signs]);
         let evidence = match (missed, presence, traces.first()) {
@@ -143,9 +144,7 @@ impl KipResult {
 }
 
 impl Diagnosis {
-    pub(super) const NONE: Self = Self { bugs: Vec::new(), kips: Vec::new(), has_bugs_first: false };
-
-    pub(super) fn lines(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn lines(&self) -> impl Iterator<Item = String> {
         self.bugs.iter().map(BugResult::sentence).chain(self.kips.iter().map(KipResult::sentence))
     }
 }

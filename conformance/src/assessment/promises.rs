@@ -2,20 +2,18 @@
 //! text, and the evidence that they need for exit code 0.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 
+use fencepost_fixtures::program::counted;
 use fencepost_fixtures::program::ledger::Ledger;
 use fencepost_fixtures::{Protocol, TraceId};
 use serde::Serialize;
 
 use super::kips::Criterion;
-use super::printable_path;
-use crate::protocols::playable::Difference;
-use crate::replay::annotation::{Annotation, Source};
 use crate::replay::harms::Harms;
-use crate::replay::replayer::{Breakdown, Failure, Verdict};
-use crate::replay::runner::TraceResult;
-use crate::targets::{Fault, Place};
+use crate::replay::presence::Presence;
+use crate::replay::result::{Source, TraceResult};
+use crate::replay::verdict::{Failure, Verdict};
+use crate::targets::Fault;
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(crate) struct Promise {
@@ -64,6 +62,20 @@ pub(crate) struct PromiseResult {
     pub(crate) breach: Option<Breach>,
     #[serde(skip)]
     pub(crate) harms: Harms,
+    /// The Kafka bug of each breach, if it has one.
+    #[serde(skip)]
+    pub(crate) bugs: BTreeSet<Option<&'static str>>,
+}
+
+/// How random histories decide one of Kafka's bugs.
+#[derive(Debug)]
+pub(crate) struct BugTest {
+    /// The name with which the judge marks a breach that has the bug's cause.
+    pub(crate) bug: &'static str,
+    /// The promise that the bug breaks.
+    pub(crate) promise: &'static str,
+    /// The situations in which a target with the bug is wrong. The judge counts them if the target is right.
+    pub(crate) exposed_in: &'static [&'static str],
 }
 
 /// The results of one judge's random histories, or of one saved history.
@@ -89,7 +101,7 @@ pub(crate) struct Judged {
     pub(crate) gap: Option<String>,
     /// The crash or the hang that ended the run, and the file with its history.
     #[serde(skip)]
-    pub(crate) fault: Option<(Fault, Option<PathBuf>)>,
+    pub(crate) fault: Option<(Fault, Option<String>)>,
     /// How often each situation that a KIP is about has occurred.
     #[serde(skip)]
     pub(crate) situations: BTreeMap<&'static str, u64>,
@@ -98,13 +110,13 @@ pub(crate) struct Judged {
 }
 
 pub(crate) fn histories(count: u64) -> String {
-    fencepost_fixtures::program::counted(count, "history", "histories")
+    counted(count, "history", "histories")
 }
 
 impl PromiseResult {
     pub(crate) fn new(promise: Promise, allowed: &[String]) -> Self {
         let is_allowed = allowed.iter().any(|name| name == promise.name);
-        Self { promise, tested: 0, broken: 0, is_allowed, breach: None, harms: Harms::default() }
+        Self { promise, tested: 0, broken: 0, is_allowed, breach: None, harms: Harms::default(), bugs: BTreeSet::new() }
     }
 
     /// The breach, unless `--allow` accepts it.
@@ -116,7 +128,7 @@ impl PromiseResult {
         (self.tested > 0 || self.broken > 0) && !self.is_allowed
     }
 
-    pub(super) fn phrase(&self) -> String {
+    pub(crate) fn phrase(&self) -> String {
         let tests = if self.tested == 1 { "tested once".to_owned() } else { format!("tested {} times", self.tested) };
         let result = match (self.broken, self.tested) {
             (0, 0) => format!("not tested: it needs {}", self.promise.needs),
@@ -130,27 +142,17 @@ impl PromiseResult {
     /// An expectation list stores the message of a failure, so that has nothing that depends on the history.
     fn verdict(&self, gap: Option<&String>) -> Verdict {
         match (self.failure(), gap) {
-            (Some(breach), _) => failed(self.promise.name, "kept", "broken", &breach.message),
-            (None, Some(gap)) => Verdict::Inconclusive(gap.clone()),
+            (Some(breach), _) => {
+                let saved = breach.saved.as_ref().map(|path| format!("saved as {path}"));
+                let notes = breach.requests.iter().cloned().chain(saved).collect();
+                Failure::of_check([self.promise.name, "kept", "broken"], &breach.message, self.harms.clone(), notes)
+                    .into()
+            }
+            (None, Some(gap)) => Verdict::Inconclusive(gap.into()),
             (None, None) if self.broken == 0 && self.tested > 0 => Verdict::Passed,
-            (None, None) => Verdict::Inconclusive(format!("{} is {}", self.promise.name, self.phrase())),
+            (None, None) => Verdict::Inconclusive(format!("{} is {}", self.promise.name, self.phrase()).into()),
         }
     }
-}
-
-/// The failure of a result that has no steps of its own.
-pub(crate) fn failed(part: &str, expected: &str, got: &str, doing: &str) -> Verdict {
-    let differences = vec![Difference { part: part.to_owned(), expected: expected.to_owned(), got: got.to_owned() }];
-    let (doing, before, state_before) = (doing.to_owned(), Vec::new(), Vec::new());
-    Verdict::Failed(Box::new(Failure {
-        at: Place::START,
-        steps: 0,
-        doing,
-        differences,
-        before,
-        state_before,
-        state_at: None,
-    }))
 }
 
 impl Judged {
@@ -172,7 +174,7 @@ impl Judged {
         }
     }
 
-    pub(super) fn title(&self) -> &str {
+    pub(crate) fn title(&self) -> &str {
         self.file.as_deref().unwrap_or(self.protocol.name())
     }
 
@@ -208,43 +210,52 @@ impl Judged {
         }
     }
 
+    /// The id of a promise's result. A saved history has one result for all.
+    pub(crate) fn id_of(&self, promise: &str) -> TraceId {
+        self.id.clone().unwrap_or_else(|| format!("{}/promise/{promise}", self.protocol).parse().expect("a valid id"))
+    }
+
     /// One result per promise, or one for the saved history, in the form that reports and expectation lists use.
-    pub(crate) fn results(&self) -> Vec<(TraceResult, Annotation)> {
-        let protocol = self.protocol;
-        let id = |name: &str| {
-            self.id.clone().unwrap_or_else(|| format!("{protocol}/promise/{name}").parse().expect("a valid id"))
+    pub(crate) fn results(&self) -> Vec<TraceResult> {
+        let result = |name: &str, title: &str, saved: Option<&String>, verdict: Verdict| {
+            let source = Source::Promise { file: saved.or(self.file.as_ref()).cloned() };
+            TraceResult::new(&self.id_of(name), title, self.protocol, source, verdict.into())
         };
-        let of_promise = |result: &PromiseResult| {
-            let name = result.promise.name;
-            let fault = self.fault.as_ref().map(|(fault, _)| format!("the target failed: {fault}"));
-            let verdict = Some(result.verdict(fault.as_ref().or(self.gap.as_ref())));
-            let title = format!("{name} is {}", result.phrase());
-            let saved =
-                result.failure().and_then(|breach| breach.saved.as_ref()).map(|path| format!("saved as {path}"));
-            let requests = result.failure().into_iter().flat_map(|breach| breach.requests.clone());
-            let explanation = requests.chain(saved).collect();
-            let annotation = Annotation {
-                source: Source::Promise,
-                explanation,
-                harms: result.harms.clone(),
-                ..Annotation::default()
-            };
-            (TraceResult { verdict, ..TraceResult::planned(&id(name), &title, protocol) }, annotation)
-        };
-        let mut results: Vec<_> = self.promises.iter().map(of_promise).collect();
+        let gap = self.fault.as_ref().map(|(fault, _)| format!("the target failed: {fault}")).or(self.gap.clone());
+        let mut results: Vec<_> = self
+            .promises
+            .iter()
+            .map(|it| {
+                let (name, saved) = (it.promise.name, it.failure().and_then(|breach| breach.saved.as_ref()));
+                result(name, &format!("{name} is {}", it.phrase()), saved, it.verdict(gap.as_ref()))
+            })
+            .collect();
         if let Some((fault, saved)) = &self.fault {
-            let saved = saved.as_deref().map(|path| format!("; its history is in {}", printable_path(path)));
-            let fault = Fault { message: fault.message.clone() + &saved.unwrap_or_default(), ..fault.clone() };
-            let verdict = Some(Verdict::Broken(Box::new(Breakdown { at: None, fault })));
-            let planned =
-                TraceResult::planned(&id("target-responds"), "The target responds in every history", protocol);
-            results.push((TraceResult { verdict, ..planned }, Annotation::default()));
+            let place = saved.as_ref().map(|path| format!("; its history is in {path}")).unwrap_or_default();
+            let verdict = Verdict::broken(None, Fault { message: fault.message.clone() + &place, ..fault.clone() });
+            results.push(result("target-responds", "The target responds in every history", saved.as_ref(), verdict));
         }
         if self.id.is_some() {
-            let rank = |it: &TraceResult| (!it.is_broken(), it.failure().is_none(), !it.was_compared());
-            results = Vec::from_iter(results.into_iter().min_by_key(|(result, _)| rank(result)));
+            let rank = |it: &TraceResult| (!it.is_broken(), it.failure().is_none(), !it.verdict().was_compared());
+            results = Vec::from_iter(results.into_iter().min_by_key(rank));
         }
         results
+    }
+
+    /// What these random histories prove of a bug, with the reason and the result that shows it.
+    pub(crate) fn decide(&self, test: &BugTest) -> Option<(Presence, String, TraceId)> {
+        let result = self.promises.iter().find(|it| it.promise.name == test.promise && self.file.is_none())?;
+        let (promise, has) = (test.promise, |situation| self.situations.get(situation).is_some_and(|count| *count > 0));
+        let (presence, reason) = if result.bugs.contains(&None) {
+            (Presence::Undecided, format!("the target breaks {promise} in another way"))
+        } else if result.bugs.contains(&Some(test.bug)) || self.excused.contains_key(test.bug) {
+            (Presence::Present, format!("the target breaks {promise} in random histories that have this bug's cause"))
+        } else if self.fault.is_none() && self.gap.is_none() && test.exposed_in.iter().all(has) {
+            (Presence::Absent, format!("the target keeps {promise} in each random history that would show this bug"))
+        } else {
+            return None;
+        };
+        Some((presence, reason, self.id_of(promise)))
     }
 
     /// The table of the promises, and what else the histories have met. `excuse` ends the line of an excused bug.
@@ -257,7 +268,7 @@ impl Judged {
         lines
     }
 
-    pub(super) fn remarks(&self, excuse: &str) -> impl Iterator<Item = String> {
+    pub(crate) fn remarks(&self, excuse: &str) -> impl Iterator<Item = String> {
         let skipped = self.skipped.iter().map(|what| format!("The target skipped {what}"));
         let dropped = self.dropped.iter().map(|(why, count)| format!("Dropped {}, because {why}.", histories(*count)));
         let excused = self.excused.iter().map(move |(bug, count)| {

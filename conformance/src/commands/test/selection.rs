@@ -1,4 +1,4 @@
-//! Reads the saved histories and traces that the user has named, and gives each its own id.
+//! Reads what the user has named: bugs, built-in traces, and saved histories and traces, each of which gets its own id.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -7,29 +7,46 @@ use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Trace};
 use fencepost_fixtures::{Document, Fixture, TraceId};
 
+use crate::assessment::Subjects;
 use crate::fuzz::promises::Mode;
 use crate::fuzz::promises::file::{Saved, is_history};
 use crate::protocols::with_trace;
-use crate::report::Subjects;
+use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces};
+use crate::replay::selection::{names_built_in_traces, select};
 
 /// The most characters of a file's name in an id.
 const STEM_LIMIT: usize = 90;
 
 #[derive(Default)]
-pub(super) struct Files {
+pub(super) struct Selection {
     histories: Vec<Saved>,
     traces: Vec<Fixture>,
+    /// Each name of a bug, id or pattern, with the built-in traces that it selects.
+    pub(super) names: Vec<(String, Vec<Document>)>,
 }
 
-impl Files {
+impl Selection {
     /// Returns every error.
     pub(super) fn read(arguments: &[PathBuf]) -> Result<Self, Vec<String>> {
         let (mut paths, mut errors, mut files) = (Vec::new(), Vec::new(), Self::default());
         for argument in arguments {
-            let before = paths.len();
+            let (before, name) = (paths.len(), argument.to_string_lossy().into_owned());
+            if names_bugs(&name)
+                || names_built_in_traces(&name)
+                || (exported_for(&name).is_some() && !argument.exists())
+            {
+                let has_histories = bugs_of(&name).iter().any(|fix| super::plan::history_test(fix).is_some());
+                errors.extend(require_traces(&name).err().filter(|_| !has_histories));
+                let traces = select(std::slice::from_ref(&name)).unwrap_or_default();
+                files.names.push((name, traces.into_iter().map(|fixture| fixture.document).collect()));
+                continue;
+            }
             match list(argument, &mut paths) {
-                Err(error) => errors.push(format!("cannot read {}: {error}", argument.display())),
-                Ok(()) if paths.len() == before => errors.push(format!("{} has no YAML file", argument.display())),
+                Err(_) if !argument.exists() => errors.push(format!(
+                    "`{name}` is no file, folder, bug or built-in trace. `fencepost-conformance list` names the traces"
+                )),
+                Err(error) => errors.push(format!("cannot read {name}: {error}")),
+                Ok(()) if paths.len() == before => errors.push(format!("{name} has no YAML file")),
                 Ok(()) => {}
             }
         }
@@ -52,9 +69,14 @@ impl Files {
         if errors.is_empty() { Ok(files) } else { Err(errors) }
     }
 
-    /// Appends the traces to those of the run, and returns the histories with their ids.
-    pub(super) fn add_traces(self, traces: &mut Vec<Document>, subjects: &mut Subjects) -> Vec<(TraceId, Saved)> {
-        let mut ids: BTreeSet<_> = traces.iter().map(|trace| trace.header().id.clone()).collect();
+    /// Returns the traces and the histories of the files, with ids that no other trace among the `planned` has.
+    pub(super) fn into_files(
+        self,
+        planned: &[Document],
+        subjects: &mut Subjects,
+    ) -> (Vec<Document>, Vec<(TraceId, Saved)>) {
+        let mut ids: BTreeSet<_> = planned.iter().map(|it| it.header().id.clone()).collect();
+        let mut traces = Vec::new();
         let mut unique = |id: &str| {
             let numbered = (2..).map(|number| format!("{}-{number}", &id[..id.len().min(TraceId::LIMIT - 8)]));
             let mut candidates =
@@ -62,6 +84,10 @@ impl Files {
             candidates.find(|id| ids.insert(id.clone())).expect("the numbers do not end")
         };
         for Fixture { document, source, .. } in self.traces {
+            if planned.contains(&document) {
+                subjects.files.entry(source).or_default().push(document.header().id.clone());
+                continue;
+            }
             let header = Header { id: unique(document.header().id.as_str()), ..document.header().clone() };
             subjects.files.entry(source).or_default().push(header.id.clone());
             traces.push(with_trace!(document, |trace, _, wrap| wrap(Trace { header, ..trace })));
@@ -71,7 +97,7 @@ impl Files {
             let word = stem.chars().map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).take(STEM_LIMIT);
             (unique(&format!("{}/saved/{}", saved.mode.protocol(), word.collect::<String>())), saved)
         };
-        self.histories.into_iter().map(identify).collect()
+        (traces, self.histories.into_iter().map(identify).collect())
     }
 }
 

@@ -13,7 +13,6 @@ use super::situations::{
 };
 use crate::replay::bugs::{fixes, ids_of};
 use crate::replay::observed::{Observed, View};
-use crate::replay::replayer::Verdict;
 use crate::targets::Kind;
 
 struct Part {
@@ -113,13 +112,13 @@ pub(super) fn untested(kip: &str, view: View<'_>, observed: &[Observed<'_>], jud
         _ => unreachable!("{kip} has no parts"),
     };
     let own: BTreeSet<_> = Fix::named(fixes(), kip).into_iter().flat_map(ids_of).collect();
-    let passed = || observed.iter().filter(|it| it.result.verdict == Some(Verdict::Passed));
+    let passed = || observed.iter().filter(|it| it.is_pass());
     let has = |judged: &Judged, part: &Part| {
         !part.situations.is_empty() && part.situations.iter().all(|it| judged.situations.contains_key(it))
     };
     let is_tested = |part: &Part| {
         judged.iter().any(|it| has(it, part))
-            || passed().any(|it| (part.is_in)(it.written, own.contains(it.result.id.as_str()), view))
+            || passed().any(|it| (part.is_in)(it.written, own.contains(it.id().as_str()), view))
     };
     let mut names: Vec<_> = parts.iter().filter(|part| !is_tested(part)).map(|part| part.name).collect();
     if names.is_empty() && judged.iter().any(|it| has(it, &parts[0]) && !it.skipped.is_empty()) {

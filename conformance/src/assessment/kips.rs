@@ -9,15 +9,12 @@ use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
 use super::parts::untested;
 use super::promises::Judged;
 use super::some_ids;
-use crate::replay::annotation::Annotation;
 use crate::replay::attribution::Controls;
-use crate::replay::bugs::{fixes, ids_of, is_own_trace, protocol_of};
+use crate::replay::bugs::{fixes, ids_of, is_own_trace, protocol_of, records_a_bug};
 use crate::replay::cause::Promise;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
-use crate::replay::reason::Reason;
-use crate::replay::replayer::Verdict;
-use crate::replay::standard::{Standard, records_a_bug};
+use crate::replay::verdict::Verdict;
 
 /// The KIPs that a report covers. A target that breaks the promise beside one breaks that KIP, whatever its bug is.
 const KIPS: [(&str, Option<Promise>); 5] = [
@@ -33,8 +30,8 @@ pub(crate) struct Request<'a> {
     pub(crate) view: View<'a>,
     /// The values of `--protocol`.
     pub(crate) protocols: &'a [Protocol],
-    /// The named bugs, each with what its traces were compared with.
-    pub(crate) bugs: BTreeMap<&'static str, &'a Standard>,
+    /// The named bugs. The flag is true if a trace that records a bug got the responses of a design without it.
+    pub(crate) bugs: BTreeMap<&'static str, bool>,
     pub(crate) names_traces: bool,
     /// True if `test` has left out the traces that need Kafka's exact responses.
     pub(crate) lacks_exact_traces: bool,
@@ -84,7 +81,7 @@ fn of_histories(name: &str, judged: &[Judged]) -> impl Iterator<Item = Evidence>
 fn loses_records(observed: &[Observed<'_>], judged: &[Judged]) -> bool {
     let mut promises = judged.iter().flat_map(|it| &it.promises);
     promises.any(|it| it.broken > 0 && it.promise.name == Promise::RecordKept.name())
-        || observed.iter().any(|trace| trace.annotation.promise() == Some(Promise::RecordKept))
+        || observed.iter().any(|trace| trace.replay.verdict.promise() == Some(Promise::RecordKept))
 }
 
 /// One present bug breaks the KIP, and it is kept only if all are absent.
@@ -130,7 +127,7 @@ impl Request<'_> {
             let bugs: Vec<_> =
                 own.iter().filter_map(|fix| known(fix).or_else(|| self.judge(fix, observed).ok())).collect();
             let mut evidence = Vec::from_iter(self.of_traces(name, &own, &bugs));
-            let breach = promise.filter(|_| observed.iter().any(|trace| trace.annotation.promise() == promise));
+            let breach = promise.filter(|_| observed.iter().any(|trace| trace.replay.verdict.promise() == promise));
             evidence.extend(breach.map(|promise| (Weight::Broken, promise.breach().to_owned())));
             evidence.extend(of_histories(name, judged));
             if loses_records(observed, judged) {
@@ -162,33 +159,27 @@ impl Request<'_> {
 
     /// The error says why the bug does not concern this run.
     pub(crate) fn judge(&self, fix: &'static Fix, observed: &[Observed<'_>]) -> Result<BugResult, String> {
-        let is_rerecorded = self.view.release.is_some()
-            || matches!(
-                self.bugs.get(fix.name),
-                Some(Standard::Release(_) | Standard::Patched(_) | Standard::Extended(_))
-            );
+        let is_rerecorded = self.view.release.is_some() || self.bugs.get(fix.name) == Some(&true);
         let follows_traces = self.view.variant.is_none() && !self.view.hello.variants.is_empty();
         // A correct target fails a trace that expects a bug, unless it is set to that trace's variant.
         let is_evidence = |trace: &Observed<'_>| {
-            is_rerecorded
-                || !records_a_bug(trace.written)
-                || (trace.result.verdict == Some(Verdict::Passed) && !follows_traces)
+            is_rerecorded || !records_a_bug(trace.written) || (trace.is_pass() && !follows_traces)
         };
         let ids = ids_of(fix);
-        let own: Vec<_> = observed.iter().filter(|it| ids.contains(it.result.id.as_str()) && is_evidence(it)).collect();
+        let own: Vec<_> = observed.iter().filter(|it| ids.contains(it.id().as_str()) && is_evidence(it)).collect();
         let controls = Controls::new(fix, self.view);
         let (mut result, grounds) = controls.judge(&own);
-        let mut traces: Vec<_> = grounds.iter().map(|trace| trace.result.id.clone()).collect();
+        let mut traces: Vec<_> = grounds.iter().map(|trace| trace.id().clone()).collect();
         if result == Presence::Undecided {
             traces.truncate(1);
         }
         let shown = some_ids(traces.iter(), 1);
         let reaches_leader =
             self.view.is_broker && (self.protocols.is_empty() || self.protocols.contains(&Protocol::Consumer));
-        let lost = observed.iter().find(|it| ids.contains(it.result.id.as_str()) && is_lost(it));
+        let lost = observed.iter().find(|it| ids.contains(it.id().as_str()) && is_lost(it));
         let reason = match result {
             Presence::Absent if lost.is_some() => {
-                (result, traces) = (Presence::Undecided, Vec::from_iter(lost.map(|it| it.result.id.clone())));
+                (result, traces) = (Presence::Undecided, Vec::from_iter(lost.map(|it| it.id().clone())));
                 format!("some of its traces have no result, such as {}", traces[0])
             }
             // The traces that were left out could tell the bug from another mistake.
@@ -225,14 +216,19 @@ impl Request<'_> {
         if self.is_partial(fix) {
             return format!("`replay {}` selects the traces that test it", fix.name);
         }
-        if self.lacks_exact_traces && traces.is_empty() && !self.view.is_broker {
-            return "only Kafka's exact responses show it, which --compatible-with compares".to_owned();
+        if self.lacks_exact_traces && traces.is_empty() && self.bugs.contains_key(fix.name) {
+            return "no history has reached the situation in which it shows".to_owned();
         }
-        let declined = traces.iter().find_map(|trace| match &trace.result.verdict {
-            Some(Verdict::Inconclusive(why)) if controls.can_rule_out(trace.written, self.view.hello) => {
-                Some(format!("{} would test it, but {}", trace.result.id, why.lines().next()?))
-            }
-            _ => None,
+        if self.lacks_exact_traces && traces.is_empty() && !self.view.is_broker {
+            return format!(
+                "only Kafka's exact responses show it, which --compatible-with or `test {}` compares",
+                fix.name
+            );
+        }
+        let declined = traces.iter().find_map(|trace| {
+            let why =
+                trace.replay.verdict.reason().filter(|_| controls.can_rule_out(trace.written, self.view.hello))?;
+            Some(format!("{} would test it, but {}", trace.id(), why.to_string().lines().next()?))
         });
         declined.unwrap_or_else(|| {
             if self.view.is_broker {
@@ -259,12 +255,11 @@ impl Request<'_> {
 
 /// True if the target has played the bug's own traces, and none of them is among those that have `shown` the bug.
 fn lacks_own_outcome(fix: &Fix, played: &[&Observed<'_>], shown: &[TraceId]) -> bool {
-    played.iter().any(|it| it.result.was_compared() && is_own_trace(fix, it.result.id.as_str()))
+    played.iter().any(|it| it.replay.verdict.was_compared() && is_own_trace(fix, it.id().as_str()))
         && !shown.iter().any(|id| is_own_trace(fix, id.as_str()))
 }
 
 /// True if a crash, a time-out or the end of the run has cost the trace its result.
-fn is_lost(Observed { result, annotation, .. }: &Observed<'_>) -> bool {
-    matches!(result.verdict, None | Some(Verdict::Broken(_)))
-        || matches!(annotation, Annotation { reason: Some(Reason::Lost(_)), .. })
+fn is_lost(trace: &Observed<'_>) -> bool {
+    matches!(trace.replay.verdict, Verdict::NotRun | Verdict::Broken(_)) || trace.replay.verdict.loss().is_some()
 }

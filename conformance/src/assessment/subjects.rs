@@ -8,13 +8,11 @@ use fencepost_fixtures::program::ledger::Ledger;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Fixture, Protocol, ReadError, TraceId, corpus};
 
-use super::Summary;
-use super::diagnosis::Diagnosis;
 use super::promises::Judged;
-use crate::replay::annotation::{Source, loss};
-use crate::replay::bugs::names_bugs;
-use crate::replay::replayer::Verdict;
-use crate::replay::runner::TraceResult;
+use super::{Assessment, TargetKind};
+use crate::replay::bugs::{bugs_of, names_bugs};
+use crate::replay::reason::Reason;
+use crate::replay::result::{Source, TraceResult};
 use crate::replay::selection::select_with;
 use crate::scenarios::{self, Scenario};
 
@@ -29,11 +27,8 @@ pub(crate) struct Subjects {
     pub(crate) arguments: BTreeMap<String, Vec<TraceId>>,
     /// The user's files, each with its traces or its scenario.
     pub(crate) files: BTreeMap<String, Vec<TraceId>>,
-    /// The named bugs that are undecided. The flag is true if the KIP or alias that named the bug is broken anyway.
+    /// The named bugs that are undecided. The flag is true if a new failure answers the user's question anyway.
     pub(crate) undecided: BTreeSet<(String, bool)>,
-    pub(crate) diagnosis: Diagnosis,
-    /// Only `test` has this.
-    pub(crate) tested: Option<Tested>,
 }
 
 /// What `test` has judged besides traces, and what it has left out.
@@ -49,16 +44,6 @@ pub(crate) struct Tested {
 }
 
 impl Subjects {
-    pub(super) const NONE: Self = Self {
-        named: BTreeSet::new(),
-        claimed: BTreeSet::new(),
-        arguments: BTreeMap::new(),
-        files: BTreeMap::new(),
-        undecided: BTreeSet::new(),
-        diagnosis: Diagnosis::NONE,
-        tested: None,
-    };
-
     /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.
     pub(crate) fn select(&mut self, reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
         let (mut fixtures, mut errors) = (Vec::<Fixture>::new(), Vec::new());
@@ -108,13 +93,12 @@ impl Subjects {
     }
 }
 
-impl Summary<'_> {
+impl Assessment {
     pub(super) fn require_evidence(&self, ledger: &mut Ledger) {
         let is_evidence = |result: &TraceResult| {
-            let is_pass = result.verdict == Some(Verdict::Passed);
-            if is_pass { self.source(result) != Source::Smoke } else { result.was_compared() }
+            result.failure().is_some() || (result.verdict().is_pass() && result.source != Source::Smoke)
         };
-        if let Some(Tested { judged, unfit, .. }) = &self.subjects.tested {
+        if let Some(Tested { judged, unfit, .. }) = &self.tested {
             let has_failed = self.new_failures().next().is_some();
             for judged in judged {
                 judged.require(ledger, has_failed);
@@ -123,26 +107,27 @@ impl Summary<'_> {
                 ledger.require(protocol.name(), false, || advice.clone());
             }
         }
-        let has_evidence = self.assessment.planned().any(is_evidence);
+        let has_evidence = self.planned().any(is_evidence);
         ledger.require("the run", has_evidence, || {
-            let other = if self.target_noun == "driver" { "the target's hello" } else { "the reasons in this report" };
+            let other =
+                if self.target == TargetKind::Driver { "the target's hello" } else { "the reasons in this report" };
             format!("Nothing was compared conclusively. Check the selected traces and {other}.")
         });
-        for (bug, is_name_broken) in &self.subjects.undecided {
+        for (bug, is_shown) in &self.subjects.undecided {
             // The user has an answer, unless an expectation list would turn it into a pass.
-            let is_answered = *is_name_broken && self.new_failures().next().is_some();
+            let is_answered = *is_shown && self.new_failures().next().is_some();
             ledger.require(bug, is_answered, || format!("The run did not decide {bug}."));
         }
         if !has_evidence {
             return;
         }
-        let Subjects { named, claimed, arguments, files, .. } = self.subjects;
+        let Subjects { named, claimed, arguments, files, .. } = &self.subjects;
         for &protocol in named.union(claimed) {
-            let results = || self.assessment.planned().filter(|result| result.protocol == protocol);
+            let results = || self.planned().filter(|result| result.protocol == protocol);
             ledger.require(protocol.name(), results().any(is_evidence), || {
                 let change = if named.contains(&protocol) {
                     "Remove it from --protocol, or fix that."
-                } else if self.is_of_broker() {
+                } else if self.target == TargetKind::Broker {
                     "Fix that, or name the other protocols with --protocol."
                 } else {
                     "Remove it from the driver's hello, or name the other protocols with --protocol."
@@ -150,15 +135,20 @@ impl Summary<'_> {
                 format!("No {protocol} trace was compared{}. {change}", self.main_reason(results()))
             });
         }
-        let by_id: BTreeMap<_, _> = self.assessment.run.results.iter().map(|result| (&result.id, result)).collect();
+        let by_id: BTreeMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
         // For a built-in trace that is lost or broken, the expectation list decides the exit code.
         let is_accounted_for = |result: &TraceResult| {
-            result.was_compared() || result.is_broken() || loss(self.annotations, &result.id).is_some()
+            result.verdict().was_compared() || result.is_broken() || result.verdict().loss().is_some()
         };
-        for (file, ids) in files.iter().chain(arguments.iter().filter(|(argument, _)| !files.contains_key(*argument))) {
+        let is_replaced = |result: &TraceResult| result.verdict().reason().is_some_and(Reason::is_replaced);
+        // The diagnosis answers for a bug's name, and `test` may have decided it without a trace.
+        let is_bug = |argument: &str| self.tested.is_some() && !bugs_of(argument).is_empty();
+        let others = arguments.iter().filter(|(argument, _)| !files.contains_key(*argument) && !is_bug(argument));
+        for (file, ids) in files.iter().chain(others) {
             let results = || ids.iter().filter_map(|id| by_id.get(id).copied());
-            let has_evidence =
-                results().any(is_evidence) || !files.contains_key(file) && results().any(is_accounted_for);
+            let has_evidence = results().any(is_evidence)
+                || (!files.contains_key(file) && results().any(is_accounted_for))
+                || (results().next().is_some() && results().all(is_replaced));
             ledger.require(file, has_evidence, || {
                 format!("Nothing in {file} was compared{}. Fix that, or leave it out.", self.main_reason(results()))
             });
@@ -169,11 +159,8 @@ impl Summary<'_> {
     fn main_reason<'r>(&self, results: impl Iterator<Item = &'r TraceResult>) -> String {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for result in results {
-            let reason = match &result.verdict {
-                Some(Verdict::Broken(_)) => Some(format!("{} error", self.target_noun)),
-                _ => self.reason(result),
-            };
-            *counts.entry(reason.unwrap_or_else(|| "not run".to_owned())).or_default() += 1;
+            let other = || if result.is_broken() { format!("{} error", self.target) } else { "not run".to_owned() };
+            *counts.entry(result.verdict().reason().map_or_else(other, Reason::heading)).or_default() += 1;
         }
         let reason = counts.into_iter().max_by_key(|(_, count)| *count).map(|(reason, _)| reason);
         format!(" ({})", reason.as_deref().unwrap_or("the selection has no such trace"))

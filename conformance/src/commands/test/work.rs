@@ -1,0 +1,134 @@
+//! Chooses the tests for the user's names and files, and for a bug whose exported twin the target cannot play.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::{Document, TraceId};
+
+use super::plan::{Plan, history_test};
+use crate::assessment::Subjects;
+use crate::assessment::promises::BugTest;
+use crate::commands::judge::Judge;
+use crate::fuzz::is_saved_by_test;
+use crate::replay::attribution::Controls;
+use crate::replay::bugs::{bugs_of, names_bugs, protocol_of, records_a_bug, tested_by, traces_of};
+use crate::replay::design::Choice;
+use crate::replay::observed::View;
+use crate::replay::standard::Standard;
+
+/// The tests of one bug that a whole run would also use on this target.
+pub(super) struct Route {
+    pub(super) fix: &'static Fix,
+    pub(super) traces: Vec<Document>,
+    pub(super) histories: Option<&'static BugTest>,
+}
+
+impl Route {
+    /// `None` if only Kafka's exact responses could rule the bug out.
+    pub(super) fn of(fix: &'static Fix, plan: &Plan<'_>, view: View<'_>) -> Option<Self> {
+        let histories = history_test(fix).filter(|(mode, test)| plan.fits(mode) && !plan.allows(test.promise));
+        let traces = traces_of(&fix.name.replace(' ', "-")).into_iter().map(|fixture| fixture.document);
+        let (traces, controls) =
+            (traces.filter(|trace| plan.suits(trace)).collect::<Vec<_>>(), Controls::new(fix, view));
+        let can_decide = histories.is_some() || traces.iter().any(|trace| controls.can_rule_out(trace, view.hello));
+        can_decide.then(|| Self { fix, traces, histories: histories.map(|(_, test)| test) })
+    }
+}
+
+/// The traces of a run, and the bugs that it must decide.
+#[derive(Default)]
+pub(super) struct Work {
+    pub(super) traces: Vec<Document>,
+    /// The traces that need another standard than the run's.
+    pub(super) standards: BTreeMap<TraceId, Standard>,
+    /// See [`Request::bugs`](crate::assessment::kips::Request::bugs).
+    pub(super) bugs: BTreeMap<&'static str, bool>,
+    pub(super) routes: Vec<Route>,
+    /// The traces that come from the user's files.
+    pub(super) files: Vec<TraceId>,
+}
+
+impl Work {
+    pub(super) fn of(traces: Vec<Document>) -> Self {
+        Self { traces, ..Self::default() }
+    }
+
+    fn add(&mut self, traces: impl IntoIterator<Item = Document>) {
+        let mut known: BTreeSet<_> = self.traces.iter().map(|it| it.header().id.clone()).collect();
+        self.traces.extend(traces.into_iter().filter(|trace| known.insert(trace.header().id.clone())));
+    }
+
+    pub(super) fn follow(&mut self, mut route: Route) {
+        self.add(std::mem::take(&mut route.traces));
+        // A trace that records a bug gets the responses of the fixed variant or of the named release.
+        self.bugs.insert(route.fix.name, true);
+        self.routes.push(route);
+    }
+
+    /// Adds the tests that a name selects. A bug without a route gets all its traces, with Kafka's exact responses.
+    pub(super) fn add_name(
+        &mut self,
+        name: &str,
+        traces: &[Document],
+        plan: &Plan<'_>,
+        judge: &Judge<'_>,
+    ) -> Vec<TraceId> {
+        let (fixes, before) = (bugs_of(name), self.traces.len());
+        let routes: Vec<_> = fixes.iter().filter_map(|fix| Route::of(fix, plan, judge.view(&plan.hello))).collect();
+        let needs_all = fixes.is_empty() || routes.len() < fixes.len();
+        for route in routes {
+            self.follow(route);
+        }
+        if needs_all {
+            let implied = || Standard::of(name, &Vec::from_iter(traces), &Choice::new(None, &[]), false);
+            let standard = judge.release.map(Standard::Release).or_else(|| names_bugs(name).then(implied));
+            let is_twins = matches!(standard, Some(Standard::Twins));
+            let is_routed = self.traces.len();
+            self.add(traces.iter().filter(|trace| !(is_twins && records_a_bug(trace))).cloned());
+            if let Some(standard) = standard {
+                self.standards
+                    .extend(self.traces[is_routed..].iter().map(|it| (it.header().id.clone(), standard.clone())));
+                for fix in &fixes {
+                    self.bugs.entry(fix.name).or_insert(standard.records_again());
+                }
+            }
+        }
+        let selected = self.traces[before..].iter().chain(traces.iter().filter(|_| needs_all));
+        selected.map(|trace| trace.header().id.clone()).collect()
+    }
+
+    /// Adds the traces of the user's files. Returns the exported twins that it leaves out.
+    pub(super) fn add_files(
+        &mut self,
+        mut files: Vec<Document>,
+        plan: &Plan<'_>,
+        judge: &Judge<'_>,
+        subjects: &mut Subjects,
+    ) -> Vec<TraceId> {
+        let pairs = of_other_protocol(&files, plan);
+        let is_left_out = |id: &TraceId| pairs.iter().any(|pair| pair.contains(id));
+        files.retain(|trace| !is_left_out(&trace.header().id));
+        subjects.files.retain(|_, ids| !ids.iter().all(is_left_out));
+        for header in files.iter().map(Document::header) {
+            let is_sequence = judge.cluster.is_none() && is_saved_by_test(header);
+            let design = plan.design_of_sequences(header.protocol).ok().filter(|_| is_sequence);
+            let standard =
+                design.map(|design| Standard::Sequence(design.name)).or(judge.release.map(Standard::Release));
+            self.standards.insert(header.id.clone(), standard.unwrap_or(Standard::Written));
+            self.files.push(header.id.clone());
+        }
+        self.add(files);
+        pairs.into_iter().map(|[twin, _]| twin).collect()
+    }
+}
+
+/// One KIP can have bugs in two protocols, and a driver may have only one. Returns each twin of the other,
+/// with its counterexample.
+fn of_other_protocol(files: &[Document], plan: &Plan<'_>) -> Vec<[TraceId; 2]> {
+    let kips = |fix: &'static Fix| fix.aliases.iter().copied().chain([fix.name]).filter(|it| it.starts_with("KIP-"));
+    let twins: Vec<_> = files.iter().filter_map(|trace| Some((trace.header(), tested_by(trace.header())?))).collect();
+    let has = |fix: &Fix| plan.hello.protocols.contains(&protocol_of(fix));
+    let tested: Vec<_> = twins.iter().filter(|(_, (fix, _))| has(fix)).flat_map(|(_, (fix, _))| kips(fix)).collect();
+    let others = twins.iter().filter(|(_, (fix, _))| !has(fix) && kips(fix).any(|kip| tested.contains(&kip)));
+    others.map(|(twin, (_, counterexample))| [twin.id.clone(), (*counterexample).clone()]).collect()
+}

@@ -1,0 +1,120 @@
+//! Two laws of `test`, on the example drivers with planted flaws. `catch.py` and `listed.py` in `clients/wrong` have them for `serve`.
+//!
+//! Each flaw turns a green run red. And a list that accepts one flaw never accepts a second one with another harm.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::sandbox::{Sandbox, assert_contains};
+use crate::test_command::{COORDINATOR, LOG, REPLICAS, TEST};
+
+/// A piece of an example's code, and its replacement.
+type Flaw = (&'static str, &'static str);
+
+struct Example {
+    code: &'static str,
+    /// The number of seeds within which every flaw shows.
+    count: u32,
+    flaws: &'static [Flaw],
+}
+
+const COORDINATORS: Example = Example {
+    code: COORDINATOR,
+    count: 6,
+    flaws: &[
+        ("<= member.epoch:", "== member.epoch:"),
+        ("self.offsets |= request[\"offsets\"]", "self.offsets |= {k: v + 1 for k, v in request[\"offsets\"].items()}"),
+        ("self.members.pop(request[\"member\"], None)", "pass"),
+        ("if partition in {*share, *owned}}", "if partition in share}"),
+    ],
+};
+
+const FUNCTIONS: Example = Example {
+    code: include_str!("../../drivers/python/fencing_functions.py"),
+    count: 1,
+    flaws: &[
+        ("if epoch > member[\"epoch\"]:  # row 2", "if epoch >= member[\"epoch\"]:"),
+        ("if member is None:  # row 3", "if member is None: return accepted\n    if False:"),
+        ("and version < 9:", "and version < 8:"),
+    ],
+};
+
+const REPLICA_SETS: Example = Example {
+    code: REPLICAS,
+    count: 6,
+    flaws: &[
+        ("if epoch < last_epoch or end < len(self.log):", "if end < len(self.log):"),
+        ("min(self.high_watermark, offset)", "self.high_watermark"),
+        ("min([len(self.log), *self.positions.values()])", "len(self.log)"),
+        ("self.truncate(min(end, self.end_of(epoch)[1]))", "self.truncate(0)"),
+    ],
+};
+
+const LOGS: Example = Example {
+    code: LOG,
+    count: 2,
+    flaws: &[
+        ("\"at-once\" in TRAITS", "True"),
+        ("\"shows-aborted\" in TRAITS", "True"),
+        ("\"immortal\" in TRAITS", "True"),
+        ("\"loses-times\" in TRAITS", "True"),
+        ("\"aborted-replaces\" in TRAITS", "True"),
+        ("\"open-replaces\" in TRAITS", "True"),
+        ("\"reuses-offsets\" in TRAITS", "True"),
+        ("\"restart-expires\" in TRAITS", "True"),
+        ("\"empty-deletes\" in TRAITS", "True"),
+        ("\"by-record-time\" in TRAITS", "True"),
+    ],
+};
+
+impl Example {
+    /// Returns the exit code, and the harms of the failures.
+    fn test(&self, sandbox: &Sandbox, flaws: &[Flaw], options: &str) -> (i64, BTreeSet<String>) {
+        let apply = |code: String, (old, new): &Flaw| {
+            assert_contains(&code, old);
+            code.replace(old, new)
+        };
+        sandbox.write("driver.py", &flaws.iter().fold(self.code.to_owned(), apply));
+        let line = format!("{TEST} --target 'python3 driver.py' --count {} --format json {options}", self.count);
+        let report: Value = serde_json::from_slice(&sandbox.command(&line).output().unwrap().stdout).unwrap();
+        let failed = report["traces"].as_array().unwrap().iter().filter(|it| it["verdict"] == "failed");
+        let harms = failed.map(|it| format!("{} {}", it["id"], it["why"]["message"]));
+        (report["exit"].as_i64().unwrap(), harms.collect())
+    }
+
+    /// Checks both laws. A list accepts each of the first `accepted` flaws in turn.
+    fn assert_laws(&self, accepted: usize) {
+        assert_eq!(self.test(&Sandbox::new(), &[], ""), (0, BTreeSet::new()));
+        let alone = |flaw: &Flaw| {
+            let (exit, harms) = self.test(&Sandbox::new(), &[*flaw], "");
+            assert_eq!(exit, 1, "{flaw:?}");
+            harms
+        };
+        let (harms, mut combined): (Vec<_>, _) = (self.flaws.iter().map(alone).collect(), 0);
+        for (&flaw, own) in self.flaws.iter().zip(&harms).take(accepted) {
+            let sandbox = Sandbox::new();
+            self.test(&sandbox, &[flaw], "--expect known.yaml --update-expect");
+            sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "It is known."));
+            assert_ne!(self.test(&sandbox, &[flaw], "--expect known.yaml").0, 1, "{flaw:?}");
+            for (&other, _) in self.flaws.iter().zip(&harms).filter(|(_, others)| !others.is_subset(own)) {
+                assert_ne!(self.test(&sandbox, &[flaw, other], "--expect known.yaml").0, 0, "{flaw:?} hides {other:?}");
+                combined += 1;
+            }
+        }
+        assert!(combined > 0);
+    }
+}
+
+#[test]
+fn a_coordinators_accepted_flaw_hides_no_other() {
+    COORDINATORS.assert_laws(1);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn every_flaw_of_every_example_is_red_and_hides_no_other() {
+    for example in [COORDINATORS, FUNCTIONS, REPLICA_SETS, LOGS] {
+        example.assert_laws(usize::MAX);
+    }
+}
