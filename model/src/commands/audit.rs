@@ -6,6 +6,7 @@ use clap::Args;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::protocol::Tier;
 use fencepost_core::registry::Registry;
+use fencepost_fixtures::program::counted;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
 use super::{CliError, graph, print};
@@ -56,11 +57,8 @@ impl Arguments {
                 }
             }
         }
-        let noun = if subjects.len() == 1 { "configuration" } else { "configurations" };
-        print(format!(
-            "Cached, symbolic and uncached results agree in {states} states of {} {noun}.\n",
-            subjects.len()
-        ))?;
+        let checked = counted(subjects.len(), "configuration", "configurations");
+        print(format!("Cached, symbolic and uncached results agree in {states} states of {checked}.\n"))?;
         print("No run among these states ends in a cycle that escapes the convergence properties.\n")?;
         Ok(Some(ledger.close()))
     }

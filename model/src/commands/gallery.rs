@@ -9,7 +9,7 @@ use fencepost_core::engine::facts::ones;
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{Registry, Subject, UnknownName, matches};
-use fencepost_fixtures::program::OutputFolder;
+use fencepost_fixtures::program::{OutputFolder, counted};
 
 use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;
@@ -74,7 +74,7 @@ impl Arguments {
         files.extend(findings.iter().map(|one| (manual::file(one), pages.finding(one, &findings, &entries))));
         files.extend(entries.iter().map(|entry| format!("{}.html", entry.slug)).zip(texts));
         files.extend(own.plain.iter().filter_map(|run| Some((format!("{}.html", run.slug), pages.plain(run)?))));
-        let count = if files.len() == 1 { "1 page".to_owned() } else { format!("{} pages", files.len()) };
+        let count = counted(files.len(), "page", "pages");
         files.extend(ASSETS.map(|(name, text)| (name.to_owned(), text.to_owned())));
         let mut folder = OutputFolder::open(&self.out)?;
         let written = self.write(&mut folder, &files);

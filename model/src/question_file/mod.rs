@@ -216,7 +216,12 @@ impl ConfigFile {
     pub(crate) fn expected(&self, custom: &Custom, registry: &Registry) -> Result<Expected, QuestionError> {
         let mut expected = Expected::default();
         for (key, value) in self.expect.iter().flat_map(|entries| &entries.pairs) {
-            let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}"));
+            let stray = value
+                .chars()
+                .find_map(fencepost_fixtures::program::invisible)
+                .map(|name| format!("; it has {name}"))
+                .unwrap_or_default();
+            let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}{stray}"));
             if key == "states" {
                 expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);
                 continue;

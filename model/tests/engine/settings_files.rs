@@ -136,6 +136,18 @@ fn a_zookeeper_broker_is_never_judged_as_kafka_4() {
 }
 
 #[test]
+fn an_error_in_a_question_file_names_an_invisible_cause() {
+    for (line, cause) in [
+        ("expect:\n\tstates: 1", "line 3 has a tab"),
+        ("unconditional:\u{a0}true", "line 2 has a no-break space"),
+        ("expect: {no-zombie-commit: not\u{a0}violated}", "it has a no-break space"),
+    ] {
+        let folder = folder(&[("q.yaml", &format!("configuration: fencing/fixed/general\n{line}\n"))]);
+        expect(&folder, "check q.yaml", 2, &[cause]);
+    }
+}
+
+#[test]
 fn a_list_may_continue_at_the_indentation_of_its_key() {
     let folder = Folder::new();
     let compose = "services:\n  kafka:\n    ports: [\n    \"1\",\n    2,\n    ]\n    image: apache/kafka:4.1.0\n";
