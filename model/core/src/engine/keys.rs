@@ -39,7 +39,8 @@ impl About {
     /// True if `name` is this key's own name or Kafka's, in any letter case and with `-` for `_`.
     #[must_use]
     pub fn is_named(&self, name: &str) -> bool {
-        self.name == name.to_ascii_lowercase().replace('-', "_") || self.has_kafka_name(name)
+        let spelled = name.bytes().map(|byte| if byte == b'-' { b'_' } else { byte.to_ascii_lowercase() });
+        self.name.bytes().eq(spelled) || self.has_kafka_name(name)
     }
 
     /// Converts a value that was given under the name `name` into the key's own terms.
