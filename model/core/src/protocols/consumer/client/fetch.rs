@@ -13,7 +13,8 @@ use crate::protocols::consumer::mutant::Mutant;
 impl Client {
     pub(crate) fn fetch(&mut self, setting: &Setting, effect: &mut Effect) {
         let to = if self.preferred == NOBODY { self.position.leader } else { self.preferred };
-        if to == NOBODY || self.fetching >> to & 1 == 1 || self.position.offset == UNDEFINED {
+        // Without a leader, Kafka asks for metadata, even if it has a preferred replica (`AbstractFetch#prepareFetchRequests`).
+        if self.position.leader == NOBODY || self.fetching >> to & 1 == 1 || self.position.offset == UNDEFINED {
             return;
         }
         // KIP-232 does not add the partition epoch to Fetch requests.
