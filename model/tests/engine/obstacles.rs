@@ -128,7 +128,6 @@ fn a_check_in_kafka_or_a_contradiction_makes_a_step_impossible() {
         ("replication/4.4", "produce A, crash C, metadata B 1", "no such metadata"),
         ("replication/4.4", "produce A, crash B, crash B", "B is down"),
         ("replication/4.4", "produce A, crash A, elect A", "A is down"),
-        ("replication/4.4", "produce A, elect A", "A already leads"),
         ("replication/0.11.0", "crash B, produce A, crash A, start B, produce B", "B is not the leader"),
         ("replication/0.11.0", "produce A 2, crash B, start B 1", "no batch that ends"),
         ("replication/4.4", "produce A, crash B, shut_down A, produce A", "A is not the leader"),

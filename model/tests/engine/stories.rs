@@ -369,7 +369,9 @@ fn a_later_mention_of_a_routine_step_that_could_not_wait_hides_no_violation() {
 
 /// A reassignment raises the epoch without changing the leader (KAFKA-9212).
 #[test]
-fn electing_the_current_leader_in_a_consumer_story_meets_a_limit() {
-    let folder = with_file("configuration: consumer/2.3\nsteps: [append A, elect A]\n");
-    assert!(!expect(&folder, "check s.yaml", 4, &["meets a limit", "reassignment"]).contains("cannot happen"));
+fn electing_the_current_leader_meets_a_limit() {
+    for (design, write) in [("consumer/2.3", "append"), ("replication/4.4", "produce")] {
+        let folder = with_file(&format!("configuration: {design}\nsteps: [{write} A, elect A]\n"));
+        assert!(!expect(&folder, "check s.yaml", 4, &["meets a limit", "reassignment"]).contains("cannot happen"));
+    }
 }

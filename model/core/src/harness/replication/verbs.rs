@@ -342,7 +342,11 @@ fn of_election(state: &State, bounds: &Bounds, id: u8, is_unclean: bool) -> Opti
         return Some(Obstacle::new(CANDIDATE, outside).since("2.8", REJOINED));
     }
     let obstacle = Obstacle::first(&[
-        (now.leader == id, Story, "already leads"),
+        (
+            now.leader == id,
+            Limit,
+            "already leads, and the model has no reassignment, which raises the epoch in that way",
+        ),
         (!now.is_active(id) && !state.actors.all[usize::from(id)].up, Story, "is down"),
         (!is_electable && !is_unclean, CANDIDATE, outside),
         (is_electable && is_unclean, CLEAN_FIRST, "is in the ISR or eligible, so its election is clean"),
