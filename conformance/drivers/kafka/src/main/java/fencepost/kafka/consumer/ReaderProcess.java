@@ -128,10 +128,8 @@ final class ReaderProcess implements AutoCloseable {
         // Longer than a trace takes by the newer consumer's clock, so that they are over in `elapse` alone.
         config.put("retry.backoff.ms", Integer.toString(settings.retryBackoffMs()));
         config.put("retry.backoff.max.ms", Integer.toString(settings.retryBackoffMs()));
-        if (settings.timeouts().isObject()) {
-            // The preferred replica of a trace does not expire.
-            config.put("metadata.max.age.ms", Long.toString(Long.MAX_VALUE / 2));
-        }
+        // The preferred replica of a trace does not expire, however far its steps move the clock.
+        config.put("metadata.max.age.ms", Long.toString(Long.MAX_VALUE / 2));
         config.put("enable.metrics.push", "false");
         config.put("metric.reporters", "");
         return new ConsumerConfig(config);
