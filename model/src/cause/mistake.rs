@@ -94,7 +94,7 @@ impl Mistake {
         let first = story.frames.iter().flat_map(|frame| &frame.violations).next();
         let step = fork.map(|(step, _)| step).or(first.map(|violation| violation.since)).unwrap_or(story.steps());
         let observed = || {
-            let contrast = fork.and_then(|(step, fixed)| story.contrast(fixed, step));
+            let contrast = fork.and_then(|(step, fixed)| story.contrast(fixed, "With the fix", step));
             let violation = story.violation(step, Some(property)).map(|violation| story.explain(step, violation));
             contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
         };

@@ -36,33 +36,33 @@ impl Story {
             let event = fixed.frames[later].scene.events.iter().rfind(is_new)?;
             Some(format!(" Then, at step {later}, {}.", event.text))
         });
-        Some(self.contrast(fixed, step)? + &next.unwrap_or_default())
+        Some(self.contrast(fixed, "With the fix", step)? + &next.unwrap_or_default())
     }
 
-    /// One sentence on how a step differs in `fixed`.
+    /// One sentence on how a step differs in `fixed`, which `lead` introduces, as in "With the fix".
     #[must_use]
-    pub fn contrast(&self, fixed: &Self, step: usize) -> Option<String> {
+    pub fn contrast(&self, fixed: &Self, lead: &str, step: usize) -> Option<String> {
         let (own, other) = (&self.frames[step], &fixed.frames[step]);
         if other.is_skipped {
-            return Some(format!("Here {}. With the fix, that cannot happen.", own.action));
+            return Some(format!("Here {}. {lead}, that cannot happen.", own.action));
         }
         let (events, others) = (&own.scene.events, &other.scene.events);
         let extra = events.iter().find(|event| !others.contains(event));
         let missing = others.iter().find(|event| !events.contains(event));
         match (extra, missing) {
-            (Some(extra), Some(missing)) => Some(format!("Here {}. With the fix, {}.", extra.text, missing.text)),
-            (Some(extra), None) => Some(format!("Here {}. With the fix, that does not happen.", extra.text)),
-            (None, Some(missing)) => Some(format!("With the fix, this step has another effect: {}.", missing.text)),
+            (Some(extra), Some(missing)) => Some(format!("Here {}. {lead}, {}.", extra.text, missing.text)),
+            (Some(extra), None) => Some(format!("Here {}. {lead}, that does not happen.", extra.text)),
+            (None, Some(missing)) => Some(format!("{lead}, this step has another effect: {}.", missing.text)),
             (None, None) => self
-                .other_state(fixed, step, Row::decided)
-                .or_else(|| self.other_message(fixed, step))
-                .or_else(|| self.other_state(fixed, step, Row::clone))
-                .or_else(|| self.other_flight(fixed, step)),
+                .other_state(fixed, lead, step, Row::decided)
+                .or_else(|| self.other_message(fixed, lead, step))
+                .or_else(|| self.other_state(fixed, lead, step, Row::clone))
+                .or_else(|| self.other_flight(fixed, lead, step)),
         }
     }
 
     /// `view` selects the values to compare.
-    fn other_state(&self, fixed: &Self, step: usize, view: fn(&Row) -> Row) -> Option<String> {
+    fn other_state(&self, fixed: &Self, lead: &str, step: usize, view: fn(&Row) -> Row) -> Option<String> {
         let (scene, absent) = (&self.frames[step].scene, Row::default());
         scene.rows.iter().find_map(|row| {
             let (row, other) = (&view(row), &view(fixed.frames[step].scene.row(&row.name).unwrap_or(&absent)));
@@ -76,9 +76,9 @@ impl Story {
             let (name, own, other) = cells.chain(values).find(|(_, own, other)| own != other)?;
             let [own, other] = [own, other].map(|value| value.map(|value| format!("\"{name}: {value}\"")));
             Some(match (own, other) {
-                (Some(own), Some(other)) => format!("Here {} has {own}. With the fix, it has {other}.", row.name),
-                (Some(own), None) => format!("Here {} has {own}. With the fix, it does not.", row.name),
-                (None, other) => format!("With the fix, {} also has {}.", row.name, other?),
+                (Some(own), Some(other)) => format!("Here {} has {own}. {lead}, it has {other}.", row.name),
+                (Some(own), None) => format!("Here {} has {own}. {lead}, it does not.", row.name),
+                (None, other) => format!("{lead}, {} also has {}.", row.name, other?),
             })
         })
     }
@@ -102,13 +102,13 @@ impl Story {
         pairs
     }
 
-    fn other_flight(&self, fixed: &Self, step: usize) -> Option<String> {
+    fn other_flight(&self, fixed: &Self, lead: &str, step: usize) -> Option<String> {
         let mut pairs = self.paired_messages(fixed, step).into_iter().map(|(index, one)| (&self.messages[index], one));
         let (own, other) = pairs.find(|(own, other)| own.text != other.text)?;
-        Some(format!("Here \"{}\" is in flight. With the fix, it is \"{}\".", own.text, other.text))
+        Some(format!("Here \"{}\" is in flight. {lead}, it is \"{}\".", own.text, other.text))
     }
 
-    fn other_message(&self, fixed: &Self, step: usize) -> Option<String> {
+    fn other_message(&self, fixed: &Self, lead: &str, step: usize) -> Option<String> {
         let sent = |story: &Self| {
             let all = story.messages.iter().filter(|message| message.sent == step);
             let texts: Vec<_> =
@@ -116,6 +116,6 @@ impl Story {
             if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
         };
         let (own, other, sender) = (sent(self), sent(fixed), &self.lanes[self.frames[step].lane]);
-        (own != other).then(|| format!("Here {sender} sends {own}. With the fix, it sends {other}."))
+        (own != other).then(|| format!("Here {sender} sends {own}. {lead}, it sends {other}."))
     }
 }
