@@ -25,22 +25,26 @@ mod cause;
 mod check;
 mod commands;
 mod embedded;
+mod error;
 mod explorer;
 mod export;
 mod hunt;
 mod matrix;
+mod output;
 mod question_file;
 mod record;
 pub mod render;
+mod request;
 mod route;
 mod settings;
 mod story;
+mod terminal;
 #[doc(hidden)]
 pub mod testing;
 
 /// The command line of `fencepost-model`, for programs that run it with their own protocols.
 pub mod cli {
-    pub use crate::commands::parser::main;
+    pub use crate::commands::main;
 }
 
 /// What a protocol implements and uses.

@@ -1,6 +1,6 @@
 //! The internals that this crate's tests and its tool `examples/record.rs` use. They are not part of the public API.
 
-pub use crate::commands::parser::{Program, command, run};
+pub use crate::commands::{Program, command, run};
 pub use crate::explorer::address::{ServeError, listen, page};
 pub use crate::matrix::{Matrix, Row};
 pub use crate::record::main as record;

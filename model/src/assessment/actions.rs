@@ -11,7 +11,7 @@ use super::advice;
 use super::text::{COLUMNS, by_feature, undecided};
 use super::{Assessment, Entry, Given, ReleaseSource, assumption};
 use crate::bugs::Known;
-use crate::render::check::{hanging, paragraph};
+use crate::render::text::{hanging, paragraph};
 
 /// The request for the output that settles what a broker can override. Backticks enclose the command.
 pub(super) const DYNAMIC_VALUES: &str = "Each broker can have dynamic values of its own. Add this command's output with \

@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 
 use super::{Assessment, Entry};
 use crate::bugs::{Known, runs};
-use crate::render::check::hanging;
+use crate::render::text::hanging;
 use crate::settings::Effect;
 
 /// In the order of the report.

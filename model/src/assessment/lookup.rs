@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 use super::Assessment;
 use crate::bugs::{Known, Match, search};
 use crate::render::bug::description;
-use crate::render::check::paragraph;
+use crate::render::text::paragraph;
 use crate::settings::ASSUMPTION;
 
 /// The bugs that `text` names, and unless it is one bug's own name, those that have its words.

@@ -14,7 +14,7 @@ use super::actions;
 use super::{Assessment, Entry, Given, Group, assumption};
 use crate::bugs::{Known, Outcome, runs};
 use crate::render::bug;
-use crate::render::check::paragraph;
+use crate::render::text::paragraph;
 use crate::settings::{Check, Effect, Mode};
 
 /// The size of a summary.

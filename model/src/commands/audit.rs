@@ -9,7 +9,9 @@ use fencepost_core::registry::Registry;
 use fencepost_fixtures::program::counted;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
-use super::{CliError, graph, print};
+use crate::error::CliError;
+use crate::output::graph;
+use crate::terminal::print;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -19,23 +19,26 @@ use fencepost_fixtures::program::Outputs;
 use fencepost_fixtures::program::ledger::Conclusion;
 use indexmap::IndexSet;
 
-use super::announcer::Announcer;
-use super::expectations::with_causes;
-use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
-use super::named_bugs::{NamedBugs, Wanted};
-use super::overrides::Overrides;
-use super::reports::Reports;
-use super::{CliError, checkout, columns, print, question_files, warn};
+use super::checkout;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::{Engine, Method};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options};
 use crate::embedded::Starter;
+use crate::error::CliError;
 use crate::matrix::Matrix;
+use crate::output::announcer::Announcer;
+use crate::output::reports::Reports;
 use crate::question_file;
 use crate::render::check::summary::{Summary, View};
 use crate::render::check::{ci, table};
+use crate::request::expectations::with_causes;
+use crate::request::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
+use crate::request::named_bugs::{NamedBugs, Wanted};
+use crate::request::overrides::Overrides;
+use crate::request::{columns, question_files};
+use crate::terminal::{print, warn};
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]

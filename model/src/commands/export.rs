@@ -6,13 +6,15 @@ use clap::Args;
 use fencepost_core::registry::{Registry, UnknownName, matches};
 use fencepost_fixtures::program::ledger::Conclusion;
 
-use super::limits::{LimitArgs, Watchdog, threads};
-use super::{CliError, checkout, print, warn};
+use super::checkout;
 use crate::bugs::Known;
+use crate::error::CliError;
 use crate::export::verify::{Prove, verify};
 use crate::export::{self, bugs};
 use crate::render::unmodelled::mentions;
+use crate::request::limits::{LimitArgs, Watchdog, threads};
 use crate::route::bugs_named;
+use crate::terminal::{print, warn};
 
 /// Arguments of `export`.
 #[derive(Debug, Args)]

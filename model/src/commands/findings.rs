@@ -14,14 +14,15 @@ use fencepost_fixtures::program::{
 };
 use fencepost_fixtures::variants::KafkaRelease;
 
-use super::limits::CUT_SHORT;
-use super::{CliError, print, warn};
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
 use crate::bugs::{Known, Match};
 use crate::embedded::Model;
+use crate::error::CliError;
 use crate::render::unmodelled::mentions;
+use crate::request::limits::CUT_SHORT;
 use crate::route::kafka_bugs_named;
 use crate::settings::{Setting, Version};
+use crate::terminal::{print, warn};
 
 /// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
 const MAX_FILE_MIB: u64 = 256;

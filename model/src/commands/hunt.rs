@@ -12,14 +12,16 @@ use fencepost_core::registry::custom::key_and_value;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 
-use super::hunted::Hunted;
-use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
-use super::overrides::warn_of_conflicts;
-use super::reports::Reports;
-use super::saving::{Checker, save};
-use super::{CliError, print, question_files, warn};
+use crate::error::CliError;
 use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, ledger_of, report};
+use crate::output::reports::Reports;
+use crate::output::saving::{Checker, save};
+use crate::request::hunted::Hunted;
+use crate::request::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
+use crate::request::overrides::warn_of_conflicts;
+use crate::request::question_files;
 use crate::route::with_meant_keys;
+use crate::terminal::{print, warn};
 
 /// The time after the limit in which the last violation may still be shrunk.
 const SHRINKING: Duration = Duration::from_secs(60);

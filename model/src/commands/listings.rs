@@ -10,10 +10,11 @@ use fencepost_core::findings::Finding;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{Entry, Registry, UnknownName};
 
-use super::{CliError, print};
+use crate::error::CliError;
 use crate::matrix::Matrix;
 use crate::question_file::with_all_properties;
-use crate::render::check::hanging;
+use crate::render::text::hanging;
+use crate::terminal::print;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

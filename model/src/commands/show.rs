@@ -11,26 +11,29 @@ use fencepost_core::engine::program;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 
-use super::limits::LimitArgs;
-use super::overrides::{Overrides, optional_with_file};
-use super::own_steps::OwnSteps;
-use super::scenario::{Request, Scenario};
-use super::selection::{self, Search, Selection};
-use super::{CliError, advice, cell, print, warn};
 use crate::bugs::Known;
 use crate::cause::{Lab, Length, Mistake, Told};
 use crate::check::scope::Unviolated;
+use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::{Mode, Pages};
 use crate::matrix::{Matrix, Row};
 use crate::render::bug::{description, run_or_read};
-use crate::render::check::{self, scope};
+use crate::render::check::scope;
 use crate::render::steps::{self, Claim, Detail, counted, paragraph};
+use crate::render::text;
 use crate::render::trace;
 use crate::render::unmodelled::without_steps;
 use crate::render::{length, scenario};
+use crate::request::limits::LimitArgs;
+use crate::request::overrides::{Overrides, optional_with_file};
+use crate::request::own_steps::OwnSteps;
+use crate::request::scenario::{Request, Scenario};
+use crate::request::selection::{self, Search, Selection};
+use crate::request::{advice, cell};
 use crate::route::{Column, NamedBug, Proposal, Violation, mistake_in, why_untraced};
 use crate::story::{Storyline, stories_of};
+use crate::terminal::{print, warn};
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
 const NEEDS_PROPERTY: CliError = CliError::Usage("name the violated property with --violates PROPERTY");
@@ -178,7 +181,7 @@ impl Arguments {
         };
         let proposal = Proposal::named(name).filter(|_| self.format == Format::Text && self.overrides.is_empty());
         let heading = proposal.map(|(ours, proposal)| {
-            let reason = proposal.reason().map(|reason| check::paragraph(&reason)).unwrap_or_default();
+            let reason = proposal.reason().map(|reason| text::paragraph(&reason)).unwrap_or_default();
             format!("The design {ours}\n{reason}In our model, {}:\n", selected.subject.name())
         });
         // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
@@ -227,10 +230,10 @@ impl Arguments {
         let shortest = if is_checked { own } else { length::shortest(checked.as_ref(), property, registry) };
         let is_shortest = [own, shortest] == [Some(path.steps()); 2];
         let property = checked.property_name(checked.properties()[checked.find_property(property)?].id);
-        let mut text = check::hanging("", &bug.heading());
-        text.extend(bug.past().map(|past| check::paragraph(&run_or_read(past))));
+        let mut text = text::hanging("", &bug.heading());
+        text.extend(bug.past().map(|past| text::paragraph(&run_or_read(past))));
         if let Some(steps) = shortest.filter(|steps| *steps != path.steps()) {
-            text += &check::paragraph(&format!(
+            text += &text::paragraph(&format!(
                 "This run takes {} to show the bug. `check {}` reports the shortest violation of {property}, which takes {steps}:",
                 counted(path.steps()),
                 bug.name()

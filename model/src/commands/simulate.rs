@@ -6,8 +6,8 @@ use clap::Args;
 use fencepost_core::registry::Registry;
 use fencepost_fixtures::program::ignore_closed_pipe;
 
-use super::CliError;
-use super::overrides::{Overrides, optional_with_file};
+use crate::error::CliError;
+use crate::request::overrides::{Overrides, optional_with_file};
 
 /// Arguments of `simulate`.
 #[derive(Debug, Args)]

@@ -3,8 +3,9 @@
 use std::fmt::Write;
 
 use super::coverage::{Coverage, Size, StoredPaths};
+use crate::render::check::scope;
 use crate::render::check::table::grouped;
-use crate::render::check::{first_of, scope, wrapped};
+use crate::render::text::{first_of, wrapped};
 
 impl Coverage {
     /// What was tried, and the main faults that were only sampled or not tried.

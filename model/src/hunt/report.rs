@@ -14,9 +14,10 @@ use crate::cause::{Case, Cause, Diagnosis, Length};
 use crate::check::verdict::Answer;
 use crate::render::check::counterexample::Counterexample;
 use crate::render::check::markdown::{code_block, escaped, page, row};
-use crate::render::check::table::numbered;
-use crate::render::check::{assumptions, paragraph, scope};
+use crate::render::check::scope::{self, assumptions};
 use crate::render::steps::counted;
+use crate::render::text::numbered;
+use crate::render::text::paragraph;
 use crate::route::inflected;
 
 pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> String {

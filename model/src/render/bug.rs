@@ -7,10 +7,10 @@ use fencepost_core::engine::program;
 use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::history::{Bug, history};
 
-use super::check::paragraph;
 use super::unmodelled::instead;
 use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs, runs_of_fixed};
 use crate::cause::Limit;
+use crate::render::text::paragraph;
 use crate::route::NamedBug;
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 

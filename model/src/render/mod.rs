@@ -9,5 +9,6 @@ pub(crate) mod saved;
 pub(crate) mod scenario;
 pub mod show;
 pub(crate) mod steps;
+pub(crate) mod text;
 pub(crate) mod trace;
 pub(crate) mod unmodelled;

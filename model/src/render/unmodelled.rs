@@ -10,8 +10,8 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
 use fencepost_fixtures::variants::history::history;
 
-use super::check::{paragraph, wrapped};
 use crate::bugs::Known;
+use crate::render::text::{paragraph, wrapped};
 
 /// The error of a command that needs the bug's steps.
 pub(crate) fn without_steps(bug: Known) -> String {

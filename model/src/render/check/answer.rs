@@ -6,11 +6,11 @@ use fencepost_fixtures::program::printable;
 
 use super::counterexample::Counterexample;
 use super::details::{self, headline};
-use super::first_of;
 use crate::cause::{Diagnosis, Length, harm_rank};
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::verdict::{self, Verdict};
 use crate::render::steps::counted;
+use crate::render::text::first_of;
 use crate::route::{not_tried, tried};
 
 pub(crate) struct Answer<'a> {

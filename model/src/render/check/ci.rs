@@ -92,7 +92,7 @@ pub(crate) fn markdown(summary: &Summary<'_>) -> String {
     // A report is read later, when nobody can add --verbose.
     let details = answers.iter().filter(|one| one.run.resolved.is_some() || one.run.named);
     let details: String = details.map(|one| established(outcome, one.run)).collect();
-    let details = details + &super::assumptions(&outcome.assumptions);
+    let details = details + &super::scope::assumptions(&outcome.assumptions);
     page(&title, &rows, sections.chain(passes.map(|list| list + "\n")), &details)
 }
 

@@ -10,12 +10,13 @@ use fencepost_fixtures::program::wrap;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 
-use super::{COLUMNS, hanging, paragraph, scope};
+use super::scope;
 use crate::cause::Length;
 use crate::cause::rejected_in;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::scope::Standing;
 use crate::check::verdict::Verdict;
+use crate::render::text::{COLUMNS, hanging, paragraph};
 
 /// The width of the column of properties.
 const FIRST: usize = 35;

@@ -8,8 +8,8 @@ use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::program::wrap;
 
 use super::markdown::{code_block, escaped};
-use super::{COLUMNS, paragraph};
 use crate::cause::{Diagnosis, Mistake, Told};
+use crate::render::text::{COLUMNS, paragraph};
 use crate::route::mistake_in;
 
 pub(crate) struct Counterexample {
@@ -39,7 +39,7 @@ impl Counterexample {
             violation.filter(|(_, one)| one.harm.is_some()).map(|(story, one)| story.explain(story.steps(), one));
         let told = violation.filter(|(story, _)| story.has_pictures());
         Self {
-            steps: super::table::numbered(&steps),
+            steps: crate::render::text::numbered(&steps),
             harm: harm.unwrap_or_else(|| format!("That breaks the promise \"{}\".", property.statement)),
             mistake: told.map(|(story, _)| mistake_in(registry, Told { subject, path, property: id, story }, cause)),
         }

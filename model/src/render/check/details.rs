@@ -11,7 +11,6 @@ use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
 
-use super::paragraph;
 use super::scope::{self, list};
 use super::table::grouped;
 use crate::cause::{Diagnosis, Length, harm_rank};
@@ -23,6 +22,7 @@ use crate::matrix::Matrix;
 use crate::render::file_name::free_name;
 use crate::render::saved::Chosen;
 use crate::render::show;
+use crate::render::text::paragraph;
 use crate::render::trace;
 
 /// The known causes that a report has explained, each with the violation that showed it.

@@ -7,10 +7,10 @@ use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
 use super::comparison::{self, holds, violation};
-use super::{COLUMNS, first_of, hanging};
 use crate::cause::{Diagnosis, Length};
 use crate::check::outcome::{Outcome, Run};
 use crate::render::scenario::quoted;
+use crate::render::text::{COLUMNS, first_of, hanging};
 use crate::route::{Column, inflected, label, not_tried};
 
 /// The width of the column of properties.

@@ -9,11 +9,11 @@ use strum::VariantArray;
 use super::comparison::{self, violation};
 use super::grid::{Design, Footnotes, Grid, flags, today};
 use super::summary::View;
-use super::{hanging, paragraph};
 use crate::bugs::Known;
 use crate::cause::{Diagnosis, rejected_in};
 use crate::check::outcome::{Outcome, Run};
 use crate::render::bug::run_or_read;
+use crate::render::text::{hanging, paragraph};
 use crate::route::{Column, Comparison, Promise, Rejected, inflected, kafka_bugs_named, total};
 
 /// The bugs that the KIP is meant to fix.

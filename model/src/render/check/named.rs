@@ -4,10 +4,10 @@ use indexmap::IndexSet;
 
 use super::grid::{Design, Footnotes, Grid, today};
 use super::summary::View;
-use super::{first_of, hanging, paragraph};
 use crate::bugs::Known;
 use crate::check::outcome::{Outcome, Run};
 use crate::render::bug::{run_or_read, withdrawal};
+use crate::render::text::{first_of, hanging, paragraph};
 use crate::route::{BugTable, Column, NamedBug, releases_and_fix, tried};
 
 /// Empty if the design with the bug has not run.

@@ -9,10 +9,10 @@ use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
 
-use super::{COLUMNS, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
 use crate::embedded::MODELS;
+use crate::render::text::{COLUMNS, wrapped};
 use crate::route::{Design, designs, kafka_bugs_named, releases_and_fix};
 
 /// Each protocol's bugs, if the check ran all their configurations.

@@ -2,8 +2,8 @@
 
 use fencepost_core::registry::Subject;
 
-use super::{paragraph, wrapped};
 use crate::check::scope::{Unchecked, Unviolated};
+use crate::render::text::{paragraph, wrapped};
 
 const INDENT: usize = 17;
 
@@ -49,4 +49,10 @@ pub(crate) fn warnings(warnings: &[String]) -> String {
 /// Everything that a run of a user's question leaves open.
 pub(crate) fn open_points(subject: &dyn Subject, rest: &Unviolated) -> String {
     faults(rest) + &gaps(subject, rest) + &warnings(&rest.warnings(&|_| true))
+}
+
+/// What the models of the named releases assume. Empty if no release needs that.
+pub(crate) fn assumptions(all: &[String]) -> String {
+    let paragraphs: String = all.iter().map(|one| paragraph(one)).collect();
+    if all.is_empty() { paragraphs } else { format!("Assumptions:\n{paragraphs}") }
 }

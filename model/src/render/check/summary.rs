@@ -9,9 +9,10 @@ use indexmap::IndexMap;
 
 use super::answer::{Answer, Caveat};
 use super::table::{NOTABLE_COLLISIONS, notices, totals};
-use super::{COLUMNS, comparison, details, kip, named, overview, paragraph, wrapped};
+use super::{comparison, details, kip, named, overview};
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::progress::short;
+use crate::render::text::{COLUMNS, paragraph, wrapped};
 use crate::route::{BugTable, Comparison, designs, why_untraced};
 
 /// The most lines about the configurations that have no answer of their own.
@@ -72,7 +73,7 @@ impl<'a> Summary<'a> {
         let is_column = |one: &Answer<'_>| self.many.iter().all(|run| !std::ptr::eq(*run, one.run));
         let shown = self.answers.iter().filter(|one| self.is_alone(one) || *verbose && is_column(one));
         let questions: String = shown.map(|answer| question(outcome, answer, *verbose)).collect();
-        let assumptions = if *verbose { super::assumptions(&outcome.assumptions) } else { String::new() };
+        let assumptions = if *verbose { super::scope::assumptions(&outcome.assumptions) } else { String::new() };
         [self.problems(), self.comparisons(), questions, self.rest(*verbose), assumptions, self.result(), self.next()]
             .concat()
     }

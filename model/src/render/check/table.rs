@@ -6,11 +6,11 @@ use anstyle::{AnsiColor, Style};
 use fencepost_fixtures::program::ledger::Conclusion;
 
 use super::details::{Explained, established, unchecked, warnings};
-use super::paragraph;
 use crate::check::outcome::Outcome;
 use crate::check::plan::Decider;
 use crate::check::progress::short;
 use crate::check::verdict::{Answer, Place, Report, Verdict};
+use crate::render::text::paragraph;
 
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const HEAD: Style = Style::new().bold();
@@ -35,7 +35,7 @@ pub(crate) fn of_outcome(outcome: &Outcome, program: &str) -> String {
         details.push(if run.own { established(outcome, run) } else { warnings(run) });
     }
     details.push(unchecked(&outcome.runs.iter().filter(|run| !run.own).collect::<Vec<_>>()));
-    details.push(super::assumptions(&outcome.assumptions));
+    details.push(super::scope::assumptions(&outcome.assumptions));
     details.retain(|detail| !detail.is_empty());
     let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
     details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));
@@ -178,22 +178,6 @@ fn line(text: &mut String, cells: &[String; 10], widths: &[usize; 10], style: St
 
 fn memory(bytes: u64) -> String {
     if bytes == 0 { "-".to_owned() } else { format!("{} MB", bytes.div_ceil(1_000_000)) }
-}
-
-/// Formats steps as a numbered list, with continuation lines indented.
-#[must_use]
-pub(crate) fn numbered(steps: &[String]) -> String {
-    let mut text = String::new();
-    for (number, step) in steps.iter().enumerate() {
-        for (place, line) in step.lines().enumerate() {
-            if place == 0 {
-                let _ = writeln!(text, "{:>4}  {line}", number + 1);
-            } else {
-                let _ = writeln!(text, "      {line}");
-            }
-        }
-    }
-    text
 }
 
 /// The questions that tested nothing, and the result of the whole check.

@@ -5,25 +5,25 @@ use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{Registry, matches};
 use strum::VariantArray;
 
-use super::CliError;
 use super::confirmation::{confirmation, on_own_steps, within_own_bounds};
 use super::selection::{mention_others, modelled};
 use crate::bugs::Known;
 use crate::check::outcome::Outcome;
 use crate::check::rows::Columns;
 use crate::check::verdict::Answer;
+use crate::error::CliError;
 use crate::render::check::summary::View;
 use crate::route::{BugTable, Column, Comparison, NamedBug, Proposal, bugs_named, changed};
 
 /// What the flags ask of a bug's name.
-pub(super) struct Wanted {
+pub(crate) struct Wanted {
     /// The user's rules, bounds, conditions and walks.
-    pub(super) changes: Question,
+    pub(crate) changes: Question,
     /// True if the name must stand for one configuration.
-    pub(super) is_single: bool,
+    pub(crate) is_single: bool,
     /// True if only the KIP's own tables are printed, and no report is written.
-    pub(super) is_brief: bool,
-    pub(super) alternatives: bool,
+    pub(crate) is_brief: bool,
+    pub(crate) alternatives: bool,
 }
 
 /// A bug, and the full names of the configurations of which one should show it. A bug of Kafka's history or a known limit
@@ -37,15 +37,15 @@ struct Evidence {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct NamedBugs {
+pub(crate) struct NamedBugs {
     evidence: Vec<Evidence>,
     /// The full names of the configurations to compare, in the order of the tables. They have the user's changes.
-    pub(super) compared: Vec<String>,
+    pub(crate) compared: Vec<String>,
     kips: Vec<Comparison>,
     /// The bugs that no KIP's table shows.
     tables: Vec<BugTable>,
     /// The names that stand only for the design with their bug.
-    pub(super) single: Vec<String>,
+    pub(crate) single: Vec<String>,
     /// The other arguments.
     others: Vec<String>,
     is_brief: bool,
@@ -53,7 +53,7 @@ pub(super) struct NamedBugs {
 
 impl NamedBugs {
     /// Takes the bugs' names out of the arguments. With a changed rule, a name is only the design with the bug.
-    pub(super) fn expand(arguments: &mut Vec<String>, wanted: &Wanted, registry: &Registry) -> Result<Self, CliError> {
+    pub(crate) fn expand(arguments: &mut Vec<String>, wanted: &Wanted, registry: &Registry) -> Result<Self, CliError> {
         let mut named = Self { is_brief: wanted.is_brief, ..Self::default() };
         for argument in std::mem::take(arguments) {
             let name = argument.split(':').next().unwrap_or_default();
@@ -169,13 +169,13 @@ impl NamedBugs {
     }
 
     /// False if nothing will print the cause of this property's violation.
-    pub(super) fn shows_cause(&self, configuration: &str, property: &str) -> bool {
+    pub(crate) fn shows_cause(&self, configuration: &str, property: &str) -> bool {
         let is_named_itself = !self.others.is_empty() || !self.is_of_kip(configuration);
         !self.is_brief || is_named_itself || self.kips.iter().any(|kip| kip.shows(configuration, Some(property)))
     }
 
     /// The columns of the KIPs' tables within the user's own bounds.
-    pub(super) fn columns(&self, registry: &Registry) -> Result<Columns, CliError> {
+    pub(crate) fn columns(&self, registry: &Registry) -> Result<Columns, CliError> {
         let mut all = Columns::new();
         for promise in self.kips.iter().flat_map(|kip| &kip.promises).filter(|promise| promise.changes.is_some()) {
             for (name, column) in promise.columns.iter().zip(Column::VARIANTS) {
@@ -193,7 +193,7 @@ impl NamedBugs {
     }
 
     /// True if nothing but the rows of those columns is printed.
-    pub(super) fn prints_only_rows(&self) -> bool {
+    pub(crate) fn prints_only_rows(&self) -> bool {
         self.is_brief && self.others.is_empty() && self.single.is_empty()
     }
 
@@ -205,13 +205,13 @@ impl NamedBugs {
     }
 
     /// True if an argument names a bug of Kafka's history.
-    pub(super) fn has_past_bug(&self) -> bool {
+    pub(crate) fn has_past_bug(&self) -> bool {
         self.evidence.iter().any(|evidence| evidence.bug.past().is_some())
     }
 
     /// Requires that each bug appears, and that its fix removes its steps. The other violations of a compared design are
     /// reported, and fail the check only if the matrix has other results.
-    pub(super) fn judge(&self, outcome: &mut Outcome, registry: &Registry) -> View {
+    pub(crate) fn judge(&self, outcome: &mut Outcome, registry: &Registry) -> View {
         let own: Vec<_> = self
             .others
             .iter()

@@ -5,19 +5,19 @@ use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
 use indexmap::IndexSet;
 
-use super::warn;
 use crate::cause::{Case, Diagnosis, Length};
 use crate::check::causes::Causes;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::matrix::Matrix;
 use crate::story::Storyline;
+use crate::terminal::warn;
 
 /// The limit of each search without `--state-limit`. Printing a file should not take as long as a large check.
 const MOST_STATES: u64 = 1_000_000;
 
 /// A file keeps its expectations. A built-in configuration expects those violations of its row that have known causes.
 /// Also returns the names of all causes that were found for those, even if the file cannot have them.
-pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<String>) {
+pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<String>) {
     let (subject, mut expected) = (check.custom.subject.as_ref(), check.expected.clone());
     let mut all: Vec<_> = expected.causes.values().flatten().cloned().collect();
     let Ok(question) = Question::parse(subject.name()) else { return (expected, all) };

@@ -12,11 +12,11 @@ use crate::render::bug::run_or_read;
 use crate::route::{NamedBug, bugs_named};
 
 /// As in "KIP-279 undone" or "brokers=3".
-pub(super) fn change((key, value): &(String, String)) -> String {
+pub(crate) fn change((key, value): &(String, String)) -> String {
     if ["undone", "applied"].contains(&value.as_str()) { format!("{key} {value}") } else { format!("{key}={value}") }
 }
 
-pub(super) fn with_changes(name: &str, changes: impl Iterator<Item = String>) -> String {
+pub(crate) fn with_changes(name: &str, changes: impl Iterator<Item = String>) -> String {
     match changes.collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => name.to_owned(),
         changes => format!("{name} with {changes}"),
@@ -24,7 +24,7 @@ pub(super) fn with_changes(name: &str, changes: impl Iterator<Item = String>) ->
 }
 
 /// The variant of a file, with its mutant, its rules, its keys with Kafka's names and the bounds of `flags`.
-pub(super) fn design(given: &Question, custom: &Custom, flags: &[(String, String)], registry: &Registry) -> String {
+pub(crate) fn design(given: &Question, custom: &Custom, flags: &[(String, String)], registry: &Registry) -> String {
     let Name { variant, mutant, .. } = Name::of(&given.base);
     // A variant such as `kafka-4.3` lacks the bugs that Kafka fixed after that release.
     let is_release = Name::of(custom.subject.name()).variant.starts_with(|c: char| c.is_ascii_digit());
@@ -44,7 +44,7 @@ pub(super) fn design(given: &Question, custom: &Custom, flags: &[(String, String
 }
 
 /// The rules of a question, without those that only repeat its variant's, as a printed file does.
-pub(super) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, String)> {
+pub(crate) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, String)> {
     let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() });
     let start = start.map(|custom| custom.rules).unwrap_or_default();
     let repeats =
@@ -53,7 +53,7 @@ pub(super) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, S
 }
 
 /// Says which design the name of a bug in Kafka's history stands for, where it is only one, and whether Kafka ran it.
-pub(super) fn meaning_of(name: &str, registry: &Registry) -> Option<String> {
+pub(crate) fn meaning_of(name: &str, registry: &Registry) -> Option<String> {
     let name = name.split(':').next().filter(|name| !name.contains('/'))?;
     let mut bugs = bugs_named(name, registry).into_iter().filter_map(NamedBug::of);
     let (bug, run) = bugs.find_map(|bug| Some((bug.past()?, bug.shortest)))?;

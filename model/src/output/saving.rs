@@ -13,8 +13,6 @@ use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::{self, Registry};
 use fencepost_fixtures::program::{OutputFolder, printable};
 
-use super::overrides::Overrides;
-use super::{CliError, print, warn};
 use crate::cause::{Diagnosis, Lab, Length, Repair, repaired};
 use crate::check::outcome::Outcome;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
@@ -22,17 +20,20 @@ use crate::check::plan::Method;
 use crate::check::progress::Nothing;
 use crate::check::verdict::Answer;
 use crate::check::{self, Options};
+use crate::error::CliError;
 use crate::hunt::{self, Entry};
 use crate::matrix::Matrix;
 use crate::question_file;
 use crate::render::file_name::free_name;
+use crate::request::overrides::Overrides;
+use crate::terminal::{print, warn};
 
 /// The limit of each check. Most need a small part of it.
 const MOST_STATES: u64 = 20_000_000;
 
 /// Several hunts can find the same cause, so each then has a numbered folder. `times` has the time that each has left.
 /// Returns the limit that has kept a file from being checked, unless it is the same on every machine.
-pub(super) fn save(
+pub(crate) fn save(
     outcomes: &[hunt::Outcome],
     times: &[Duration],
     (mut folder, root): (OutputFolder<'_>, &Path),
@@ -88,7 +89,7 @@ fn save_entry(
 }
 
 /// Runs a file as `check` does.
-pub(super) struct Checker<'a> {
+pub(crate) struct Checker<'a> {
     registry: &'a Registry,
     options: Options,
     /// The limit that has ended a check of the current file.
@@ -105,7 +106,7 @@ struct Draft {
 }
 
 impl<'a> Checker<'a> {
-    pub(super) fn new(registry: &'a Registry, threads: usize, limits: Limits) -> Self {
+    pub(crate) fn new(registry: &'a Registry, threads: usize, limits: Limits) -> Self {
         let (globs, matrix) = (Vec::new(), Path::new("").to_owned());
         let limits = Limits { states: Some(MOST_STATES), ..limits };
         let options = Options { globs, all: false, threads, bless: false, matrix, limits, spread: None };

@@ -11,16 +11,17 @@ use fencepost_core::engine::program;
 use fencepost_fixtures::program::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
 use serde_json::Value;
 
-use super::limits::CUT_SHORT;
-use super::{CliError, warn};
+use crate::error::CliError;
 use crate::render::check::ci;
+use crate::request::limits::CUT_SHORT;
+use crate::terminal::warn;
 
 /// The flags of the three reports, and an alias of the first.
 const FLAGS: [&str; 4] = ["--report", "--junit", "--markdown", "--json"];
 
 /// The paths of the JSON, `JUnit` and Markdown reports.
 #[derive(Clone, Default)]
-pub(super) struct Reports {
+pub(crate) struct Reports {
     paths: [Option<PathBuf>; 3],
     /// The violations so far, each as a sentence and as an entry of `verdicts`. The lock also orders the writes.
     found: Arc<Mutex<Vec<(String, Value)>>>,
@@ -29,7 +30,7 @@ pub(super) struct Reports {
 impl Reports {
     /// Checks before the run that the three report paths can be written. If one cannot, the error is written to the
     /// other reports.
-    pub(super) fn claim(paths: [Option<&Path>; 3], outputs: &mut Outputs) -> Result<Self, CliError> {
+    pub(crate) fn claim(paths: [Option<&Path>; 3], outputs: &mut Outputs) -> Result<Self, CliError> {
         let (mut reports, mut refusal) = (Self::default(), None);
         for (claimed, path) in reports.paths.iter_mut().zip(paths).filter_map(|(slot, path)| Some((slot, path?))) {
             match outputs.claim_report(path) {
@@ -44,12 +45,12 @@ impl Reports {
     }
 
     /// Replaces the earlier reports that this process's command line names, because the parser has rejected it.
-    pub(super) fn reject_command_line(error: &clap::Error) {
+    pub(crate) fn reject_command_line(error: &clap::Error) {
         Self::replace_earlier(error.to_string().lines().next().unwrap_or_default());
     }
 
     /// Replaces the earlier reports that this process's command line names by an error about its arguments.
-    pub(super) fn replace_earlier(message: &str) {
+    pub(crate) fn replace_earlier(message: &str) {
         let mut reports = Self::default();
         for (flag, path) in earlier_reports(&std::env::args_os().collect::<Vec<_>>(), &FLAGS) {
             reports.paths[flag % 3] = Some(path);
@@ -58,7 +59,7 @@ impl Reports {
     }
 
     /// Adds a violation to the reports of a run that is still searching. It replaces a random walk's.
-    pub(super) fn add_violation(&self, sentence: String, verdict: Value) {
+    pub(crate) fn add_violation(&self, sentence: String, verdict: Value) {
         let mut found = self.found();
         found.retain(|(_, old)| ["configuration", "property"].iter().any(|key| old[key] != verdict[key]));
         found.push((sentence, verdict));
@@ -67,7 +68,7 @@ impl Reports {
     }
 
     /// Renders only the reports that the user has asked for.
-    pub(super) fn write(&self, renderers: [&dyn Fn() -> String; 3]) -> Result<(), CliError> {
+    pub(crate) fn write(&self, renderers: [&dyn Fn() -> String; 3]) -> Result<(), CliError> {
         self.write_each(&|index, path| write_report(path, &renderers[index]()))
     }
 
@@ -76,7 +77,7 @@ impl Reports {
     }
 
     /// Ends the reports with this error. They keep the violations found so far.
-    pub(super) fn fail(&self, message: &str, exit_code: u8) {
+    pub(crate) fn fail(&self, message: &str, exit_code: u8) {
         let found = self.found();
         if let Err(error) = self.write_texts(&ci::failure(program(), message, exit_code, &found)) {
             warn(&error.to_string());

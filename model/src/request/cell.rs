@@ -7,12 +7,13 @@ use strum::VariantArray;
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
 use super::selection::{Search, known, modelled};
-use super::{CliError, warn};
+use crate::error::CliError;
 use crate::route::{BugTable, Column, Comparison, label};
+use crate::terminal::warn;
 
 /// The configuration of the cell that a bug's name and a property select in the table of `check`. Without a column, that is
 /// the first one in which the property fails. Without a property, it is that column of the first table.
-pub(super) fn configuration(
+pub(crate) fn configuration(
     name: &str,
     (violates, column): (Option<&str>, Option<Column>),
     overrides: &Overrides,

@@ -8,7 +8,8 @@ use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::de::IgnoredAny;
 
-use super::{CliError, advice};
+use super::advice;
+use crate::error::CliError;
 use crate::question_file::ConfigFile;
 use crate::route::bugs_named;
 use crate::story::shipped;
@@ -18,7 +19,7 @@ fn is_yaml(path: &Path) -> bool {
 }
 
 /// True for a YAML file, a built-in story, or a folder whose name selects no configuration.
-pub(super) fn is_question(argument: &str, registry: &Registry) -> bool {
+pub(crate) fn is_question(argument: &str, registry: &Registry) -> bool {
     let is_folder = Path::new(argument).is_dir()
         && registry.select(&registry.expand(argument)).is_err()
         && bugs_named(argument, registry).is_empty();
@@ -26,7 +27,7 @@ pub(super) fn is_question(argument: &str, registry: &Registry) -> bool {
 }
 
 /// Returns `path` itself, or the YAML files in that folder and its subfolders, in order. Hidden names are left out.
-pub(super) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
+pub(crate) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
     if !path.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
@@ -56,7 +57,7 @@ pub(super) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
 }
 
 /// The contents of a file, or else of the built-in story with this name.
-pub(super) fn contents(path: &Path) -> Result<String, CliError> {
+pub(crate) fn contents(path: &Path) -> Result<String, CliError> {
     if let Some(text) = path.to_str().and_then(shipped).filter(|_| !path.exists()) {
         return Ok(text.to_owned());
     }
@@ -64,7 +65,7 @@ pub(super) fn contents(path: &Path) -> Result<String, CliError> {
 }
 
 /// True for a built-in story, and for a file that has a question's keys and not a trace's.
-pub(super) fn is_question_file(name: &str) -> bool {
+pub(crate) fn is_question_file(name: &str) -> bool {
     let is_readable_twice = Path::new(name).is_file() || shipped(name).is_some();
     let Some(Ok(text)) = is_readable_twice.then(|| contents(Path::new(name))) else { return false };
     let keys = yaml::from_str::<IndexMap<String, IgnoredAny>>(&text);
@@ -74,7 +75,7 @@ pub(super) fn is_question_file(name: &str) -> bool {
     has("configuration") || has("steps") && !has("schema") && !has("protocol")
 }
 
-pub(super) fn read(path: &Path) -> Result<ConfigFile, CliError> {
+pub(crate) fn read(path: &Path) -> Result<ConfigFile, CliError> {
     let text = contents(path)?;
     yaml::from_str(&text).map_err(|error| {
         if let Some(advice) = advice::for_file(path, &text) {

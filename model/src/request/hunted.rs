@@ -10,32 +10,33 @@ use fencepost_core::registry::release::Release;
 use fencepost_fixtures::program::printable;
 use indexmap::IndexMap;
 
+use super::advice;
 use super::expectations::with_causes;
 use super::overrides::{Overrides, refuse_unsafe_fixes};
 use super::wording::own_rules;
-use super::{CliError, advice};
 use crate::check::own::OwnCheck;
+use crate::error::CliError;
 use crate::hunt::{Label, more_events};
 use crate::question_file::CHANGES;
-use crate::render::check::first_of;
+use crate::render::text::first_of;
 use crate::route::question_named;
 
 type Changes = [(String, String)];
 
 #[derive(Clone)]
-pub(super) struct Hunted {
-    pub(super) label: Label,
+pub(crate) struct Hunted {
+    pub(crate) label: Label,
     /// Its bounds are the pins.
-    pub(super) question: Question,
+    pub(crate) question: Question,
     /// The causes that its files expect.
-    pub(super) expected: Vec<String>,
+    pub(crate) expected: Vec<String>,
     /// True if one of its files is unconditional, and so refuses the losses that its own settings permit.
-    pub(super) refuses_losses: bool,
+    pub(crate) refuses_losses: bool,
 }
 
 impl Hunted {
     /// `set` and `rule` are the flags.
-    pub(super) fn all(
+    pub(crate) fn all(
         names: &[String],
         files: &[PathBuf],
         [set, rule]: [&Changes; 2],
@@ -174,7 +175,7 @@ impl Hunted {
     }
 
     /// The same design with the events that are otherwise off, unless its own keys decide those. Returns `None` if there are none.
-    pub(super) fn with_more_events(&self, registry: &Registry) -> Result<Option<Self>, CliError> {
+    pub(crate) fn with_more_events(&self, registry: &Registry) -> Result<Option<Self>, CliError> {
         let general = self.general(registry)?;
         let (mut events, pins) = (more_events(general.protocol), self.pins(&general));
         events.retain(|(key, _)| pins.iter().all(|(pinned, _)| pinned != key));

@@ -7,14 +7,14 @@ use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 use serde_json::Value;
 
-use super::CliError;
+use crate::error::CliError;
 use crate::render::scenario::{listed, next_actions};
 
 /// The most values that are tried for one bound.
 const MOST_OPTIONS: usize = 8;
 
 #[derive(Debug, Default, Args)]
-pub(super) struct OwnSteps {
+pub(crate) struct OwnSteps {
     /// Take these actions, as the explorer's URL lists them; 0 is the initial state
     #[arg(long, value_name = "INDICES")]
     path: Option<Indices>,
@@ -24,16 +24,16 @@ pub(super) struct OwnSteps {
 }
 
 impl OwnSteps {
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.path.is_none() && self.steps.is_empty()
     }
 
-    pub(super) fn has_path(&self) -> bool {
+    pub(crate) fn has_path(&self) -> bool {
         self.path.is_some()
     }
 
     /// Takes the steps after `--path`, or else after `start`.
-    pub(super) fn after(
+    pub(crate) fn after(
         &self,
         start: &Indices,
         subject: &dyn Subject,

@@ -6,22 +6,22 @@
 use fencepost_core::registry::{Entry, Registry};
 use indexmap::IndexSet;
 
-use super::CliError;
-use super::announcer::Display;
 use super::limits::Watchdog;
 use super::overrides::Overrides;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::{Engine, Method};
 use crate::check::rows::{Columns, Rows};
 use crate::check::{self, Options};
+use crate::error::CliError;
 use crate::matrix::Matrix;
+use crate::output::announcer::Display;
 use crate::render::check::named;
 use crate::render::check::summary::View;
 use crate::route::BugTable;
 
 /// Returns `None` if no column is missing. It also does so if the check was cut short or needed several machines, because
 /// these searches are as large as its own.
-pub(super) fn missing(
+pub(crate) fn missing(
     view: &View,
     outcome: &Outcome,
     options: &Options,

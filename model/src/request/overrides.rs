@@ -12,16 +12,18 @@ use fencepost_core::registry::release::fixes;
 use fencepost_fixtures::variants::design::{Fix, harm_of};
 
 use super::question_files::{self, files_in, is_question_file};
-use super::{CliError, warn, wording};
+use super::wording;
 use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
+use crate::error::CliError;
 use crate::question_file::ConfigFile;
 use crate::render::scenario::quoted;
 use crate::route::{question_named, with_meant_keys};
 use crate::story::{Storyline, Timing};
+use crate::terminal::warn;
 
 #[derive(Debug, Default, Args)]
-pub(super) struct Overrides {
+pub(crate) struct Overrides {
     /// Change a bound; `check CONFIG --print-config` lists the keys
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
     set: Vec<(String, String)>,
@@ -36,32 +38,32 @@ pub(super) struct Overrides {
     timing: Option<Timing>,
     /// Read the configuration from a YAML file, or from each one in a folder; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
-    pub(super) files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// The name and the title of the one configuration in `files`. A pipe can be read only once.
     #[arg(skip)]
     resolved: OnceCell<(String, Option<String>)>,
 }
 
 /// Lets `--config FILE` stand in for a required name, which is then empty.
-pub(super) fn optional_with_file(name: Arg) -> Arg {
+pub(crate) fn optional_with_file(name: Arg) -> Arg {
     name.required(false).required_unless_present("files").default_value("").hide_default_value(true)
 }
 
 impl Overrides {
-    pub(super) fn change_keys(&self) -> bool {
+    pub(crate) fn change_keys(&self) -> bool {
         !self.set.is_empty() || !self.rule.is_empty() || self.unconditional || self.timing.is_some()
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         !self.change_keys() && self.files.is_empty()
     }
 
     /// The flags of a command that takes only files.
-    pub(super) fn of_files(files: Vec<PathBuf>) -> Self {
+    pub(crate) fn of_files(files: Vec<PathBuf>) -> Self {
         Self { files, ..Self::default() }
     }
 
-    pub(super) fn applied_to(&self, mut question: Question, walks: Option<Walks>) -> Question {
+    pub(crate) fn applied_to(&self, mut question: Question, walks: Option<Walks>) -> Question {
         question.bounds.extend_from_slice(&self.set);
         question.rules.extend_from_slice(&self.rule);
         question.walks = walks.or(question.walks);
@@ -70,13 +72,13 @@ impl Overrides {
     }
 
     /// False if the configuration with this name is the same with the flags.
-    pub(super) fn change(&self, name: &str, walks: Option<Walks>, registry: &Registry) -> bool {
+    pub(crate) fn change(&self, name: &str, walks: Option<Walks>, registry: &Registry) -> bool {
         let full_name = |question: &Question| Some(registry.customize(question).ok()?.subject.name().to_owned());
         Question::parse(name).ok().is_none_or(|own| full_name(&own) != full_name(&self.applied_to(own.clone(), walks)))
     }
 
     /// Applies the flags to the named configurations and to those in the files.
-    pub(super) fn checks(
+    pub(crate) fn checks(
         &self,
         names: &[&str],
         walks: Option<Walks>,
@@ -121,7 +123,7 @@ impl Overrides {
         Ok(checks)
     }
 
-    pub(super) fn applied_to_file(
+    pub(crate) fn applied_to_file(
         &self,
         file: &ConfigFile,
         path: &Path,
@@ -166,14 +168,14 @@ impl Overrides {
     }
 
     /// Treats a question file in place of a name like the value of `--config`.
-    pub(super) fn take_file(&mut self, name: &mut String) {
+    pub(crate) fn take_file(&mut self, name: &mut String) {
         if is_question_file(name) {
             self.files.push(std::mem::take(name).into());
         }
     }
 
     /// The story in the one question file, if it has one.
-    pub(super) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Storyline)>, CliError> {
+    pub(crate) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Storyline)>, CliError> {
         if self.files.is_empty() || !given.is_empty() {
             return Ok(None);
         }
@@ -183,7 +185,7 @@ impl Overrides {
     }
 
     /// The title of the question file that [`Self::story`] has read.
-    pub(super) fn title(&self) -> Option<String> {
+    pub(crate) fn title(&self) -> Option<String> {
         self.resolved.get()?.1.clone()
     }
 
@@ -199,7 +201,7 @@ impl Overrides {
     }
 
     /// The full name of the one configuration that `given` and the flags describe. Without flags it is `given`.
-    pub(super) fn name(&self, given: &str, registry: &Registry) -> Result<String, CliError> {
+    pub(crate) fn name(&self, given: &str, registry: &Registry) -> Result<String, CliError> {
         if self.is_empty() && !given.contains(':') {
             let custom = Question::parse(given).and_then(|question| registry.customize(&question));
             custom.ok().and_then(|custom| custom.assumptions).inspect(|assumptions| warn(assumptions));
@@ -216,7 +218,7 @@ impl Overrides {
 }
 
 /// A flag cannot apply a bug's fix if the rule that removes the bug adds a worse one. In a file, the name stands for that rule.
-pub(super) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliError> {
+pub(crate) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliError> {
     let applied = rules.iter().filter(|(_, value)| value.eq_ignore_ascii_case("applied"));
     for fix in applied.flat_map(|(name, _)| Fix::named(fixes(), name)) {
         if let Some((key, value, harm)) =
@@ -232,7 +234,7 @@ pub(super) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliE
 }
 
 /// Warns about each bound that a later one replaces with another value.
-pub(super) fn warn_of_conflicts(bounds: &[(String, String)], custom: &Custom) {
+pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], custom: &Custom) {
     for key in &custom.bounds {
         let mut given = bounds.iter().filter(|(name, _)| key.is_named(name));
         let Some((last, wins)) = given.next_back() else { continue };

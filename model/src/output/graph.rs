@@ -24,11 +24,11 @@ use serde_json::{Map, Value, json};
 use stateright::Model;
 use strum::VariantArray;
 
-use super::CliError;
+use crate::error::CliError;
 
 /// Prints the steps of `path`, then those of the next `states` states in breadth-first order, and then those of the
 /// random walks that `name` asks for.
-pub(super) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliError> {
+pub(crate) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliError> {
     let question = Question::parse(name)?;
     match Name::of(&question.base).protocol {
         "fencing" => print(configure::<Fencing>(&question)?, &[], &question, states, path),

@@ -10,45 +10,46 @@ use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
 use super::selection::{self, Search, Selection};
-use super::{CliError, warn};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::check::own::OwnCheck;
+use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::PlainRun;
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
 use crate::story::{Storyline, Told};
+use crate::terminal::warn;
 
-pub(super) struct Scenario {
-    pub(super) subject: Arc<dyn Subject>,
-    pub(super) path: Indices,
+pub(crate) struct Scenario {
+    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) path: Indices,
     /// The id of the violated property to explain.
-    pub(super) property: Option<&'static str>,
-    pub(super) title: Option<String>,
+    pub(crate) property: Option<&'static str>,
+    pub(crate) title: Option<String>,
     /// The steps of a story, each with the number of the model's steps before it.
-    pub(super) headings: Vec<(usize, String)>,
+    pub(crate) headings: Vec<(usize, String)>,
     /// Paragraphs on what a story's search found beyond this path.
-    pub(super) notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
     /// Why the path ends before the user's steps do.
-    pub(super) problem: Option<String>,
+    pub(crate) problem: Option<String>,
     /// The exit code that [`Self::problem`] calls for.
-    pub(super) problem_code: u8,
-    pub(super) story: Option<Storyline>,
+    pub(crate) problem_code: u8,
+    pub(crate) story: Option<Storyline>,
 }
 
 /// The arguments that `show` and `explore` share.
 #[derive(Clone, Copy)]
-pub(super) struct Request<'a> {
-    pub(super) name: &'a str,
-    pub(super) violates: Option<&'a str>,
-    pub(super) steps: &'a OwnSteps,
-    pub(super) overrides: &'a Overrides,
-    pub(super) limits: &'a LimitArgs,
+pub(crate) struct Request<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) violates: Option<&'a str>,
+    pub(crate) steps: &'a OwnSteps,
+    pub(crate) overrides: &'a Overrides,
+    pub(crate) limits: &'a LimitArgs,
 }
 
 impl Scenario {
     /// Returns `None` if the arguments name stored steps or ask for a search.
-    pub(super) fn requested(request: Request<'_>, registry: &Registry) -> Result<Option<Self>, CliError> {
+    pub(crate) fn requested(request: Request<'_>, registry: &Registry) -> Result<Option<Self>, CliError> {
         let Some(mut scenario) = Self::start(request, registry)? else { return Ok(None) };
         let Request { violates, steps, .. } = request;
         // `--path` replaces the steps so far, and `--step` continues them.
@@ -86,12 +87,12 @@ impl Scenario {
         Ok(Some(Self::new(selection::configuration(name, overrides, registry)?, Indices(vec![0]))))
     }
 
-    pub(super) fn new(subject: Arc<dyn Subject>, path: Indices) -> Self {
+    pub(crate) fn new(subject: Arc<dyn Subject>, path: Indices) -> Self {
         let (property, title, headings, notes, problem, story) = Default::default();
         Self { subject, path, property, title, headings, notes, problem, problem_code: 1, story }
     }
 
-    pub(super) fn of_story(
+    pub(crate) fn of_story(
         check: &OwnCheck,
         story: &Storyline,
         violates: Option<&str>,
@@ -152,11 +153,11 @@ impl Scenario {
         Ok(Self { story: Some(story.clone()), ..scenario })
     }
 
-    pub(super) fn cause(&self, registry: &Registry) -> Option<Diagnosis> {
+    pub(crate) fn cause(&self, registry: &Registry) -> Option<Diagnosis> {
         Storyline::lab(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
     }
 
-    pub(super) fn saved(&self, cause: Option<&Diagnosis>, registry: &Registry) -> Result<Saved, RenderError> {
+    pub(crate) fn saved(&self, cause: Option<&Diagnosis>, registry: &Registry) -> Result<Saved, RenderError> {
         let cause = cause.and_then(Diagnosis::known);
         let Self { subject, path, property, title, .. } = self;
         Chosen { subject: subject.as_ref(), path, property: *property, title: title.as_deref() }.saved(cause, registry)
@@ -187,7 +188,7 @@ impl Scenario {
     }
 
     /// The page that explains the violation, if there is one.
-    pub(super) fn page(&self, registry: &Registry) -> Option<Counterexample> {
+    pub(crate) fn page(&self, registry: &Registry) -> Option<Counterexample> {
         let (id, cause) = (self.property?, self.cause(registry));
         let saved = self.saved(cause.as_ref(), registry);
         let entry = Counterexample::of_steps(&self.subject, &self.path, id, self.title.as_deref(), cause);
@@ -195,7 +196,7 @@ impl Scenario {
     }
 
     /// The page of steps without a violation.
-    pub(super) fn plain_run(&self) -> PlainRun {
+    pub(crate) fn plain_run(&self) -> PlainRun {
         let untitled = self.story.as_ref().map(|story| format!("A story of {}", story.protocol));
         let results = [scenario::results(self.subject.as_ref(), &self.path), self.all_notes()].concat();
         PlainRun::new(&self.subject, self.path.clone(), self.title.clone().or(untitled), self.headings.clone(), results)
@@ -206,7 +207,7 @@ impl Scenario {
     }
 
     /// An error message if the user has named a property that these steps do not violate.
-    pub(super) fn lacks(&self, violates: Option<&str>) -> Option<String> {
+    pub(crate) fn lacks(&self, violates: Option<&str>) -> Option<String> {
         let subject = self.subject.as_ref();
         let id = subject.properties()[subject.find_property(violates?).ok()?].id;
         let results =

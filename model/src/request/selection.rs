@@ -18,32 +18,33 @@ use fencepost_fixtures::{Document, corpus};
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
-use super::{CliError, warn};
 use crate::bugs::Known;
 use crate::check::plan::Engine;
 use crate::check::progress::Periodic;
 use crate::check::scope::{Standing, Unviolated};
+use crate::error::CliError;
 use crate::render::edits::first_edit;
 use crate::render::length;
 use crate::render::scenario::main_violation;
 use crate::render::trace;
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{BugRun, NamedBug, Proposal, bugs_named, release_of};
+use crate::terminal::warn;
 
-pub(super) struct Selection {
-    pub(super) subject: Arc<dyn Subject>,
+pub(crate) struct Selection {
+    pub(crate) subject: Arc<dyn Subject>,
     /// The steps to show. `None` if only a configuration was named, or if `property` has no counterexample, in which
     /// case the reason has been printed.
-    pub(super) path: Option<Indices>,
+    pub(crate) path: Option<Indices>,
     /// The id of the property in question.
-    pub(super) property: Option<String>,
+    pub(crate) property: Option<String>,
     /// True if a search has just shown that no shorter path violates that property.
-    pub(super) is_searched: bool,
+    pub(crate) is_searched: bool,
 }
 
 impl Selection {
     /// Resolves a name. A configuration takes precedence over a file, and a file over a finding or a trace id.
-    pub(super) fn named(
+    pub(crate) fn named(
         name: &str,
         violates: Option<&str>,
         overrides: &Overrides,
@@ -67,7 +68,7 @@ impl Selection {
     }
 
     /// A stored run, or else the shortest violation after the flags have changed its configuration or its property.
-    pub(super) fn of_run(
+    pub(crate) fn of_run(
         run: &BugRun,
         violates: Option<&str>,
         overrides: &Overrides,
@@ -99,7 +100,7 @@ impl Selection {
     }
 
     /// The length of the property's shortest violation, if that is known or quick to find.
-    pub(super) fn shortest_length(&self, registry: &Registry) -> Option<usize> {
+    pub(crate) fn shortest_length(&self, registry: &Registry) -> Option<usize> {
         if self.is_searched {
             return self.path.as_ref().map(Indices::steps);
         }
@@ -107,7 +108,7 @@ impl Selection {
     }
 
     /// The path of a trace, in `configuration` or else in the trace's own.
-    pub(super) fn of_trace(
+    pub(crate) fn of_trace(
         file: &Path,
         document: &Document,
         configuration: Option<&str>,
@@ -141,7 +142,7 @@ fn changed(name: &str, overrides: &Overrides, registry: &Registry) -> Result<Arc
 }
 
 /// The configuration that `explore` opens for this name. Nothing is searched.
-pub(super) fn configuration(
+pub(crate) fn configuration(
     name: &str,
     overrides: &Overrides,
     registry: &Registry,
@@ -153,7 +154,7 @@ pub(super) fn configuration(
 }
 
 /// The bugs with this name, unless it is a file. A modelled finding's own name means only that finding.
-pub(super) fn known(name: &str, registry: &Registry) -> Vec<Known> {
+pub(crate) fn known(name: &str, registry: &Registry) -> Vec<Known> {
     match registry.finding(name) {
         _ if Path::new(name).is_file() => Vec::new(),
         Some(finding) => vec![Known::Finding(finding)],
@@ -163,7 +164,7 @@ pub(super) fn known(name: &str, registry: &Registry) -> Vec<Known> {
 
 /// Those of the bugs that a model shows, after a warning about each other one. An error if the name means a bug, a KIP or
 /// a Jira issue, and there are none.
-pub(super) fn modelled(name: &str, bugs: Vec<Known>, registry: &Registry) -> Result<Vec<NamedBug>, CliError> {
+pub(crate) fn modelled(name: &str, bugs: Vec<Known>, registry: &Registry) -> Result<Vec<NamedBug>, CliError> {
     let (mut shown, mut others) = (Vec::new(), Vec::new());
     for bug in bugs {
         match NamedBug::of(bug) {
@@ -183,7 +184,7 @@ pub(super) fn modelled(name: &str, bugs: Vec<Known>, registry: &Registry) -> Res
 }
 
 /// What mentions a KIP or a Jira issue that is the name of neither a bug nor a design.
-pub(super) fn described(name: &str, registry: &Registry) -> Option<String> {
+pub(crate) fn described(name: &str, registry: &Registry) -> Option<String> {
     mentions(name, registry).filter(|_| Proposal::named(name).is_none())
 }
 
@@ -194,14 +195,14 @@ fn run_named(name: &str, registry: &Registry) -> Option<BugRun> {
 }
 
 /// Tells the user about the bugs of a name that the command leaves out.
-pub(super) fn mention_others(name: &str, others: impl IntoIterator<Item = Known>, command: &str) {
+pub(crate) fn mention_others(name: &str, others: impl IntoIterator<Item = Known>, command: &str) {
     for bug in others {
         warn(&format!("{name} has another bug: {}. See `{} {command} {}`", bug.title(), program(), bug.name()));
     }
 }
 
 /// The trace that `name` refers to, if it is a file or a trace id.
-pub(super) fn stored(
+pub(crate) fn stored(
     name: &str,
     violates: Option<&str>,
     overrides: &Overrides,
@@ -244,31 +245,31 @@ fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
 }
 
 /// The default configurations of the protocols that list no counterexamples of their own.
-pub(super) fn without_stored_results(registry: &Registry) -> Vec<Arc<dyn Subject>> {
+pub(crate) fn without_stored_results(registry: &Registry) -> Vec<Arc<dyn Subject>> {
     let own = registry.protocols.iter().filter(|entry| entry.goals.is_empty() && entry.shipped.is_none());
     own.flat_map(|entry| &entry.subjects).filter(|subject| subject.tier() == Tier::Smoke).cloned().collect()
 }
 
 /// The limits and the progress display of a search for `show` or `explore`.
-pub(super) struct Search {
-    pub(super) limits: Limits,
-    pub(super) progress: Periodic,
+pub(crate) struct Search {
+    pub(crate) limits: Limits,
+    pub(crate) progress: Periodic,
     _watchdog: Watchdog,
 }
 
 impl Search {
-    pub(super) fn start(limits: &LimitArgs) -> Self {
+    pub(crate) fn start(limits: &LimitArgs) -> Self {
         Self::within(limits.without_signals())
     }
 
     /// For one of several searches that share a time limit.
-    pub(super) fn within(limits: Limits) -> Self {
+    pub(crate) fn within(limits: Limits) -> Self {
         Self { _watchdog: Watchdog::start(&limits, |_| {}), limits, progress: Periodic::since(Instant::now()) }
     }
 
     /// Searches the configuration, or takes its random walks. With the index of a property, the search checks only that
     /// one, and ends at its violation. Only a search also returns a `Survey`, which holds the counterexample paths.
-    pub(super) fn count(&self, subject: &dyn Subject, property: Option<usize>) -> (Counted, Option<Survey>) {
+    pub(crate) fn count(&self, subject: &dyn Subject, property: Option<usize>) -> (Counted, Option<Survey>) {
         let only = property.map(|index| 1 << index);
         let request = Request {
             properties: only.unwrap_or(u64::MAX),
@@ -291,7 +292,7 @@ impl Search {
     }
 
     /// The shortest counterexample of a property that [`Self::count`] found violated.
-    pub(super) fn shortest(&self, subject: &dyn Subject, survey: Option<&Survey>, property: usize) -> Shortest {
+    pub(crate) fn shortest(&self, subject: &dyn Subject, survey: Option<&Survey>, property: usize) -> Shortest {
         let again = || subject.shortest(property, &self.limits, &self.progress);
         survey.map_or_else(again, |survey| survey.shortest(property))
     }

@@ -14,11 +14,11 @@ use fencepost_fixtures::yaml;
 use indexmap::{IndexMap, IndexSet};
 use serde::de::IgnoredAny;
 
-use super::CliError;
 use super::overrides::Overrides;
 use super::question_files;
 use super::selection::stored;
 use crate::check::CheckError;
+use crate::error::CliError;
 use crate::question_file::property_advice;
 use crate::render::scenario::quoted;
 use crate::render::trace::{StoredError, source_of};
@@ -28,7 +28,7 @@ use crate::story::stories_of;
 const OF_THE_REPLAYER: [&str; 6] = ["test", "replay", "serve", "verify-log", "smoke", "fuzz"];
 
 /// For a command that this program lacks.
-pub(super) fn for_command(error: &clap::Error, registry: &Registry) -> Option<String> {
+pub(crate) fn for_command(error: &clap::Error, registry: &Registry) -> Option<String> {
     let word = error.get(ContextKind::InvalidSubcommand).filter(|_| error.kind() == ErrorKind::InvalidSubcommand)?;
     let (word, program) = (word.to_string(), program());
     let is_name = word.contains(['/', '.']) || !crate::route::bugs_named(&word, registry).is_empty();
@@ -45,7 +45,7 @@ pub(super) fn for_command(error: &clap::Error, registry: &Registry) -> Option<St
 }
 
 /// For a file that is no question, but has the keys of another kind of file.
-pub(super) fn for_file(path: &Path, text: &str) -> Option<String> {
+pub(crate) fn for_file(path: &Path, text: &str) -> Option<String> {
     let first = text.split("\n---").next().unwrap_or_default();
     let keys = yaml::from_str::<IndexMap<String, IgnoredAny>>(first).unwrap_or_default();
     let (has, file, program) = (|key: &str| keys.contains_key(key), quoted(&path.display().to_string()), program());
@@ -67,7 +67,7 @@ pub(super) fn for_file(path: &Path, text: &str) -> Option<String> {
 }
 
 /// The message of an error. An unknown name that means something else is explained instead.
-pub(super) fn message(error: &CliError, registry: &Registry) -> String {
+pub(crate) fn message(error: &CliError, registry: &Registry) -> String {
     let meaning = match error {
         CliError::Unknown(UnknownName { what, name, .. })
         | CliError::Check(CheckError::Unknown(UnknownName { what, name, .. }))
@@ -84,7 +84,7 @@ pub(super) fn message(error: &CliError, registry: &Registry) -> String {
 }
 
 /// What a word is, if it is no configuration.
-pub(super) fn meaning(word: &str, registry: &Registry) -> Option<String> {
+pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
     let (program, has_kafka) = (program(), registry.protocols.iter().any(|entry| entry.shipped.is_some()));
     if has_kafka && KafkaRelease::named(word).is_some() {
         let models = registry.protocols.iter().filter(|entry| variant_of_release(entry.model(), word).is_some());
@@ -140,7 +140,7 @@ pub(super) fn meaning(word: &str, registry: &Registry) -> Option<String> {
 }
 
 /// Adds the command that lists the properties of the model, if the error is about an unknown one.
-pub(super) fn with_properties(error: CliError, name: &str, overrides: &Overrides, registry: &Registry) -> CliError {
+pub(crate) fn with_properties(error: CliError, name: &str, overrides: &Overrides, registry: &Registry) -> CliError {
     if !matches!(&error, CliError::Unknown(unknown) if unknown.what == "property") {
         return error;
     }

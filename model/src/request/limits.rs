@@ -7,7 +7,7 @@ use clap::Args;
 use fencepost_core::engine::limits::{Limits, resident_bytes};
 use fencepost_fixtures::program::interruption_flag;
 
-pub(super) const CUT_SHORT: u8 = 4;
+pub(crate) const CUT_SHORT: u8 = 4;
 const MEMORY_MB: u64 = 4096;
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
 /// The watchdog treats a search as stuck if it still runs this many polling intervals after it reached a limit.
@@ -16,7 +16,7 @@ const GRACE_INTERVALS: u32 = 40;
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
 #[expect(clippy::struct_field_names, reason = "each field is named after its flag")]
-pub(super) struct LimitArgs {
+pub(crate) struct LimitArgs {
     /// Stop after this many seconds
     #[arg(long, value_name = "SECONDS")]
     pub time_limit: Option<u64>,
@@ -30,17 +30,17 @@ pub(super) struct LimitArgs {
 
 impl LimitArgs {
     /// The flags' default values.
-    pub(super) const DEFAULT: Self = Self { time_limit: None, state_limit: None, memory_limit: MEMORY_MB };
+    pub(crate) const DEFAULT: Self = Self { time_limit: None, state_limit: None, memory_limit: MEMORY_MB };
 
     /// Builds the limits. The time limit starts now, and Ctrl-C also stops the searches.
-    pub(super) fn limits(&self) -> Limits {
+    pub(crate) fn limits(&self) -> Limits {
         Limits { interrupted: interruption_flag(), ..self.without_signals() }
     }
 
     /// The limits for a command that has nothing to save, so that a signal may end the process at once.
-    pub(super) fn without_signals(&self) -> Limits {
+    pub(crate) fn without_signals(&self) -> Limits {
         if resident_bytes().is_none() {
-            super::warn("the memory limit is not enforced, because this system has no /proc/self/status");
+            crate::terminal::warn("the memory limit is not enforced, because this system has no /proc/self/status");
         }
         Limits {
             interrupted: std::sync::Arc::default(),
@@ -52,13 +52,13 @@ impl LimitArgs {
 }
 
 /// Ends the process if a search ignores its limits. A search checks them between steps, and a step may never return.
-pub(super) struct Watchdog {
+pub(crate) struct Watchdog {
     _stop: mpsc::Sender<()>,
 }
 
 impl Watchdog {
     /// Watches until it is dropped. `before_exit` receives the error message.
-    pub(super) fn start(limits: &Limits, before_exit: impl FnOnce(&str) + Send + 'static) -> Self {
+    pub(crate) fn start(limits: &Limits, before_exit: impl FnOnce(&str) + Send + 'static) -> Self {
         let (limits, (stop, stopped)) = (limits.clone(), mpsc::channel());
         std::thread::spawn(move || {
             let mut overdue = 0;
@@ -70,7 +70,7 @@ impl Watchdog {
                 {
                     let message = format!("cut short ({cut}), and the search did not stop; a step may be stuck");
                     before_exit(&message);
-                    super::warn(&message);
+                    crate::terminal::warn(&message);
                     std::process::exit(CUT_SHORT.into());
                 }
             }
@@ -79,7 +79,7 @@ impl Watchdog {
     }
 }
 
-pub(super) fn threads(asked: Option<u16>) -> usize {
+pub(crate) fn threads(asked: Option<u16>) -> usize {
     let processors = || std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     asked.map_or_else(processors, usize::from)
 }

@@ -20,13 +20,13 @@ use crate::check::verdict::Answer;
 const PATIENCE: Duration = Duration::from_secs(5);
 
 /// Shows the progress on standard error.
-pub(super) enum Display {
+pub(crate) enum Display {
     Terminal(Bars),
     Log(Periodic),
 }
 
 impl Display {
-    pub(super) fn start() -> Self {
+    pub(crate) fn start() -> Self {
         if std::io::stderr().is_terminal() {
             Self::Terminal(Bars::default())
         } else {
@@ -34,7 +34,7 @@ impl Display {
         }
     }
 
-    pub(super) fn watcher(&self) -> &dyn Watcher {
+    pub(crate) fn watcher(&self) -> &dyn Watcher {
         match self {
             Self::Terminal(bars) => bars,
             Self::Log(lines) => lines,
@@ -43,7 +43,7 @@ impl Display {
 }
 
 /// Shows the progress and the violations on standard error.
-pub(super) struct Announcer {
+pub(crate) struct Announcer {
     display: Display,
     reports: Reports,
     blessing: bool,
@@ -60,7 +60,7 @@ pub(super) struct Announcer {
 }
 
 impl Announcer {
-    pub(super) fn new(
+    pub(crate) fn new(
         reports: Reports,
         blessing: bool,
         is_brief: bool,

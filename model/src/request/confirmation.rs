@@ -9,7 +9,7 @@ use crate::check::verdict::Verdict;
 use crate::render::steps::counted;
 use crate::route::{BugRun, NamedBug};
 
-pub(super) fn confirmation(bug: &NamedBug, case: &Case) -> String {
+pub(crate) fn confirmation(bug: &NamedBug, case: &Case) -> String {
     let fix = if bug.safe_fix().is_some() { " With its fix alone, the same steps do not." } else { "" };
     format!("Its counterexample violates {} in {}.{fix}", case.property_name(), counted(case.path.steps()))
 }
@@ -20,7 +20,7 @@ fn is_stopped(bug: &NamedBug, case: &Case, lab: &Lab<'_>) -> bool {
 }
 
 /// The bug's counterexample, if its fix stops that.
-pub(super) fn on_own_steps(
+pub(crate) fn on_own_steps(
     bug: &NamedBug,
     run: &Run,
     verdicts: &[Verdict],
@@ -37,7 +37,7 @@ pub(super) fn on_own_steps(
 }
 
 /// A violation of the run that has the bug as its cause, and that its fix stops.
-pub(super) fn within_own_bounds(
+pub(crate) fn within_own_bounds(
     bug: &NamedBug,
     run: &Run,
     verdicts: &[Verdict],

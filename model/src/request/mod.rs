@@ -1,0 +1,16 @@
+//! Resolves the arguments of the commands: names, flags and question files become configurations, paths and plans.
+
+pub(crate) mod advice;
+pub(crate) mod cell;
+pub(crate) mod columns;
+pub(crate) mod confirmation;
+pub(crate) mod expectations;
+pub(crate) mod hunted;
+pub(crate) mod limits;
+pub(crate) mod named_bugs;
+pub(crate) mod overrides;
+pub(crate) mod own_steps;
+pub(crate) mod question_files;
+pub(crate) mod scenario;
+pub(crate) mod selection;
+pub(crate) mod wording;
