@@ -21,5 +21,4 @@ faults:
   heartbeats: [heartbeats=1, heartbeats=2]
   late joins: [outside=1]
 fixed: [leader_epochs]
-remaining: [static-member-misses-a-rebalance]
 prices: {successor_ns: 180, diagram_ns: 80, step_ns: 700, question_ns: 300000}

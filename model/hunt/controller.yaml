@@ -41,8 +41,6 @@ faults:
   resent requests: [resends=1, resends=2]
 more_events: "lossy=true:crashes=2"
 fixed: [replaces_disks]
-remaining: [deleted-records-return, elr-off-strands-partition, elr-on-strands-partition, elr-outlives-the-feature,
-  reassignment-waits-after-election, resent-proposal]
 permits:
   lossy:
     when: after as many replicas as the minimum ISR lose records

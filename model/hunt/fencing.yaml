@@ -37,5 +37,4 @@ off:
   other: a fail-over to another release
 more_events: "other=4.2"
 fixed: [settles]
-remaining: [late-heartbeat-takes-the-revocation-with-it, late-subscription, static-return]
 prices: {successor_ns: 180, diagram_ns: 80, step_ns: 1000, question_ns: 450000}

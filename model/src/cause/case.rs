@@ -79,7 +79,7 @@ pub(crate) struct Lab<'a> {
     pub(crate) pinned: Vec<String>,
     /// The story that the violation comes from. Only its runs can then refute a fix.
     pub(crate) story: Option<&'a dyn Retelling>,
-    /// False to run the experiments even on a bug's own steps.
+    /// False to name what the first experiments find, even on a bug's own steps or on a shorter way to a known cause.
     pub(crate) uses_record: bool,
     /// False while it diagnoses another violation on the path of the one in question.
     pub(crate) weighs_other_harm: bool,

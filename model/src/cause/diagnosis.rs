@@ -8,7 +8,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::limits::Limits;
 use super::repair::fixed_bugs;
-use super::{Case, Cause, Lab, Repair};
+use super::{Case, Cause, Lab, Limit, Repair, rejected_in};
 
 /// What every command and report says about the cause of one violation.
 #[derive(Clone, Debug)]
@@ -46,7 +46,8 @@ impl Lab<'_> {
         let cause = self.recorded(case).filter(|_| self.uses_record).unwrap_or_else(|| {
             let cause = self.single_cause(case);
             if cause.is_new() {
-                return self.quickened().overlapping_bugs(case).unwrap_or(cause);
+                let earlier = || self.uses_record.then(|| self.quickened().reached_earlier(&cause, case))?;
+                return self.quickened().overlapping_bugs(case).or_else(earlier).unwrap_or(cause);
             }
             // A handler's unknown mistake can open a way to a known bug that Kafka does not have.
             let is_ours = matches!(cause, Cause::Finding(_) | Cause::Limit(_));
@@ -81,6 +82,25 @@ impl Lab<'_> {
         };
         let finding = || FINDINGS.iter().filter(lists_it).map(Cause::Finding).find(|cause| cause.fits(case));
         fixed_bugs(&case.custom).find_map(example).or_else(finding)
+    }
+
+    /// A rule of the user's can open a shorter way to a known cause. That cause's conditions are then on the path, and its
+    /// fix stops the violation although the rule stays. A rule that has a flaw on record keeps the blame.
+    fn reached_earlier(&self, cause: &Cause, case: &Case) -> Option<Cause> {
+        let Cause::Design(undoing @ Repair::Rule { key, .. }) = cause else { return None };
+        let has_flaw = !rejected_in(&case.custom).is_empty() || self.undone(cause, case).is_some();
+        if has_flaw || !undoing.undoes_a_change(&case.custom) {
+            return None;
+        }
+        let has_harm =
+            |one: &&Finding| one.protocol == case.custom.model() && one.properties.contains(&case.property_id());
+        let findings = FINDINGS.iter().filter(has_harm).map(Cause::Finding).filter(|known| known.fits(case));
+        let stops = |fix: Repair| {
+            !fix.changes(key)
+                && !self.survives(case, [&fix])
+                && self.remaining(&self.lowered(case.clone()), [&fix]).is_none()
+        };
+        findings.chain(Limit::fitting(case).map(Cause::Limit)).find(|known| known.repair().is_some_and(stops))
     }
 
     /// The repair is the bug's fix, its own key, or today's value of a rule that several fixes have changed.

@@ -63,22 +63,12 @@ impl OwnCheck {
 
     /// Each rule that must take effect, with the question that lacks it.
     fn baselines(&self, registry: &Registry) -> Vec<(String, Custom)> {
-        let Self { custom, given, .. } = self;
-        let Some((first, _)) = custom.changed_rules.first() else { return Vec::new() };
-        let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
-        let without = |is_left_out: &dyn Fn(&str) -> bool| {
-            let rules = given.rules.iter().filter(|(name, _)| is_setting(name) || !is_left_out(name));
-            let question = Question { rules: rules.cloned().collect(), ..given.clone() };
-            let question = self.story.as_ref().map(|story| story.in_bounds(&question)).unwrap_or(question);
-            registry.customize(&question).ok().filter(|other| other.changed_rules != custom.changed_rules)
+        let build = |question: &Question| {
+            registry
+                .customize(&self.story.as_ref().map_or_else(|| question.clone(), |story| story.in_bounds(question)))
+                .ok()
         };
-        let keys: IndexSet<_> = given.rules.iter().map(|(name, _)| name).collect();
-        let single = keys.into_iter().filter_map(|key| Some((key.clone(), without(&|name| name == key)?)));
-        let mut all: Vec<_> = single.collect();
-        // Several rules can make the same change, so that none is needed by itself.
-        if all.is_empty() {
-            all.extend(without(&|_| true).map(|other| (first.clone(), other)));
-        }
+        let mut all = without_each_rule(&self.given, &self.custom, &build);
         all.retain(|(key, _)| !self.expected.untested.iter().any(|name| name.eq_ignore_ascii_case(key)));
         all
     }
@@ -95,4 +85,27 @@ impl OwnCheck {
                 .differs_from(baseline, &Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() }),
         }
     }
+}
+
+/// Each rule of `given` that must take effect in `custom`, with the configuration that lacks it.
+pub(crate) fn without_each_rule(
+    given: &Question,
+    custom: &Custom,
+    build: &dyn Fn(&Question) -> Option<Custom>,
+) -> Vec<(String, Custom)> {
+    let Some((first, _)) = custom.changed_rules.first() else { return Vec::new() };
+    let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+    let without = |is_left_out: &dyn Fn(&str) -> bool| {
+        let rules = given.rules.iter().filter(|(name, _)| is_setting(name) || !is_left_out(name));
+        build(&Question { rules: rules.cloned().collect(), ..given.clone() })
+            .filter(|other| other.changed_rules != custom.changed_rules)
+    };
+    let keys: IndexSet<_> = given.rules.iter().map(|(name, _)| name).collect();
+    let single = keys.into_iter().filter_map(|key| Some((key.clone(), without(&|name| name == key)?)));
+    let mut all: Vec<_> = single.collect();
+    // Several rules can make the same change, so that none is needed by itself.
+    if all.is_empty() {
+        all.extend(without(&|_| true).map(|other| (first.clone(), other)));
+    }
+    all
 }

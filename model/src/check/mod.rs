@@ -17,7 +17,8 @@
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
-mod effects;
+pub(crate) mod counterexample;
+pub(crate) mod effects;
 pub(crate) mod elsewhere;
 pub(crate) mod idle_bounds;
 mod look;

@@ -203,11 +203,11 @@ impl Unviolated {
         self.missing_work().into_iter().chain(self.absent_faults(is_users)).collect()
     }
 
-    pub(super) fn missing_work(&self) -> Option<String> {
+    pub(crate) fn missing_work(&self) -> Option<String> {
         Some(format!("{}, so the run tests little.", self.observed.as_ref()?.missing_work()?))
     }
 
-    pub(super) fn absent_faults(&self, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
+    pub(crate) fn absent_faults(&self, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
         let Some(seen) = &self.observed else { return Vec::new() };
         let absent = seen.faults.iter().filter(|fault| fault.enabled && is_users(&fault.key) && !seen.has(fault));
         let absent = absent.map(|Fault { key, words, needs, .. }| {

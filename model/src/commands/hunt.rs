@@ -33,9 +33,10 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line")]
 #[command(after_help = "\
 Examples:
+  fencepost-model hunt fencing/4.4 --rule unrevoked_exit=epoch-bumped
   fencepost-model hunt questions --more-events --fail-on new
   fencepost-model hunt replication/4.4 --set min.insync.replicas=3
-  fencepost-model hunt fencing/fixed --rule unrevoked_exit=epoch-bumped --until new
+  fencepost-model hunt fencing/fixed --rule KIP-1251=undone --until new
   fencepost-model hunt replication/fixed --effort 60 --fail-on new --junit hunt.xml
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
 pub(super) struct Arguments {
@@ -63,7 +64,7 @@ pub(super) struct Arguments {
     /// Do not replay the stored counterexamples, to measure what the searches find by themselves
     #[arg(long, help_heading = "Question")]
     no_stored_paths: bool,
-    /// Also say in full what was not covered, and what the model assumes
+    /// Also list the unchanged causes, all that was not covered, and what the model assumes
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
     /// The causes for which the hunt exits with 1
@@ -114,9 +115,8 @@ impl Arguments {
         });
         let (outcomes, times, folder) =
             hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
-        let written = reports.write([&|| report::json(&outcomes), &|| report::junit(&outcomes, registry), &|| {
-            report::markdown(&outcomes, registry)
-        }]);
+        let written =
+            reports.write([&|| report::json(&outcomes), &|| report::junit(&outcomes), &|| report::markdown(&outcomes)]);
         let mut cut = None;
         if let Some(folder) = folder.zip(self.save.as_deref()) {
             let limits = LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits();
@@ -158,11 +158,7 @@ impl Arguments {
             let (hunt, limits) = self.prepare(&hunted, effort, registry)?;
             warn_of_conflicts(&self.set, &hunt.design);
             let outcome = watch(hunt, hunted.label, limits.clone(), reports);
-            print(format!(
-                "{}{}",
-                if outcomes.is_empty() { "" } else { "\n" },
-                report::text(&outcome, registry, self.verbose)
-            ));
+            print(format!("{}{}", if outcomes.is_empty() { "" } else { "\n" }, report::text(&outcome, self.verbose)));
             // A pass needs every hunt, even after the cause of --until.
             let has_failed = conclusion(std::slice::from_ref(&outcome)).exit_code() != 0;
             let is_over = has_failed && (outcome.has_found_wanted || limits.interrupted.load(Ordering::Relaxed));
@@ -205,6 +201,7 @@ impl Arguments {
             fail_on: self.fail_on,
             expected: hunted.expected.clone(),
             refuses_losses: hunted.refuses_losses,
+            untested: hunted.untested.clone(),
         };
         let hunt = Hunt::new(registry, question, options)
             .map_err(|error| with_meant_keys(error, &hunted.question, registry))?;

@@ -82,7 +82,9 @@ enum Command {
     Export(export::Arguments),
     /// List the bugs found in Kafka that apply to a release and to your settings
     Findings(findings::Arguments),
-    /// Look for violations in a design, without naming any bounds
+    /// Find what a change fixes and what it breaks, without naming any bounds
+    ///
+    /// A design with rules, a mutant or Kafka settings is compared with the same design without them.
     ///
     /// Searches small clusters exhaustively, with more and more faults, and samples larger ones with random walks. Reports
     /// one shrunk counterexample per cause, and what was not covered. Without a violation, it exits with 0 only if it

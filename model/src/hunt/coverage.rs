@@ -171,6 +171,9 @@ pub(crate) struct Coverage {
     pub(super) has_evidence: bool,
     #[serde(skip)]
     pub(super) warnings: Vec<String>,
+    /// A sentence for each fault that the user has switched on, and that never occurred.
+    #[serde(skip)]
+    pub(super) absent_pins: Vec<String>,
     /// The properties that were not exercised or not checked, as text.
     #[serde(skip)]
     pub(super) gaps: String,
@@ -241,6 +244,11 @@ impl Coverage {
         let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(subject);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
         let goals = (hunt.design.subject.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
+        let is_pinned = |key: &str| hunt.lab.pinned.iter().any(|pinned| pinned == key);
+        let is_accepted = |key: &str| {
+            let mut keys = hunt.design.bounds.iter().filter(|own| own.name == key);
+            keys.any(|key| hunt.options.untested.iter().any(|name| key.is_named(name)))
+        };
         Self {
             never_varied: constant.collect(),
             never_checked: unchecked.map(|property| fullest.property_name(property.id)).chain(goals).collect(),
@@ -257,7 +265,9 @@ impl Coverage {
             never_occurred: rest.absent(&|fault| fault.enabled),
             occurred,
             not_checked: rest.unchecked.iter().map(|left| left.when).collect(),
-            warnings: rest.warnings(&|key| hunt.lab.pinned.iter().any(|pinned| pinned == key)),
+            // A hunt that has ended at its cause was not meant to cover more.
+            warnings: if hunt.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
+            absent_pins: rest.absent_faults(&|key| is_pinned(key) && !is_accepted(key)),
             gaps: scope::gaps(subject, &rest),
             not_exercised: rest.not_exercised,
         }

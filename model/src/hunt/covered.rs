@@ -8,18 +8,14 @@ use crate::render::check::table::grouped;
 use crate::render::text::{first_of, wrapped};
 
 impl Coverage {
-    /// What was tried, and the main faults that were only sampled or not tried.
-    pub(super) fn brief(&self) -> String {
+    /// What was covered, and the main faults that were not.
+    pub(super) fn brief(&self) -> [String; 2] {
         let [exhausted, walks] = [self.exhausted.len() as u64, self.walks].map(grouped);
-        let mut out = format!("Exhausted {exhausted} small configurations, and sampled {walks} walks.");
         let absent: Vec<_> = self.never_enabled.iter().map(String::as_str).chain(self.never_occurred.clone()).collect();
-        let sampled: Vec<_> = self.only_sampled.iter().map(String::as_str).collect();
-        for (title, faults) in
-            [("Only sampled", sampled), ("Not tried", absent)].iter().filter(|(_, all)| !all.is_empty())
-        {
-            let _ = write!(out, " {title}: {}.", first_of(faults, 2, "others").join(", "));
-        }
-        out
+        let sampled = first_of(&self.only_sampled, 2, "others").join(", ");
+        let sampled = if sampled.is_empty() { sampled } else { format!("; only sampled: {sampled}") };
+        let covered = format!("{exhausted} small configurations in full, and {walks} random runs{sampled}");
+        [covered, first_of(&absent, 3, "other faults").join(", ")]
     }
 
     /// Everything that was not covered. `fixes` is true if the searches had the fixes of the causes that were found.

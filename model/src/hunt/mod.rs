@@ -15,19 +15,22 @@
 //! | `ladder` | the order of the exhaustive searches |
 //! | `triage` | one entry per cause |
 //! | `naming` | the cause that the report gives each entry |
-//! | `base` | the known causes that are new in the user's design |
+//! | `baseline` | what the user's change fixes and adds |
+//! | `untested` | the user's faults and rules that had no effect |
 //! | `permitted` | the loss that a setting permits |
 //! | `stalls` | endless work |
 //! | `coverage` | what was exhausted, only sampled or never enabled |
 //! | `covered` | that coverage in words |
 //! | `report` | the result as text, JSON, `JUnit` and Markdown |
 
-mod base;
+mod baseline;
 mod boundaries;
 mod coverage;
 mod covered;
 mod enlarged;
 mod ladder;
+#[cfg(test)]
+mod laws;
 mod naming;
 mod permitted;
 mod plan;
@@ -37,6 +40,7 @@ mod searches;
 mod stalls;
 mod stored;
 mod triage;
+mod untested;
 
 use std::collections::HashSet;
 use std::sync::atomic::Ordering;
@@ -44,13 +48,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::assertion::FailedAssertion;
-use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
-use self::base::Base;
 use self::coverage::{Coverage, Tally};
 use self::ladder::Ladder;
 pub(crate) use self::plan::more_events;
@@ -60,9 +64,14 @@ pub(crate) use self::triage::Entry;
 use self::triage::Found;
 use crate::cause::{Lab, Repair};
 use crate::check::causes::is_among;
+use crate::check::counterexample::Counterexample;
+use crate::route::{baseline_of, design_in_words};
 
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
+/// The baseline's hunt gets one part in this many of the time, or adds that part to the effort.
+const BASELINE_SHARE: u32 = 4;
 
+#[derive(Clone, Default)]
 pub(crate) struct Options {
     pub(crate) seed: u64,
     pub(crate) threads: usize,
@@ -77,6 +86,15 @@ pub(crate) struct Options {
     pub(crate) expected: Vec<String>,
     /// True if a loss that the pinned settings permit fails the hunt, unless it is expected.
     pub(crate) refuses_losses: bool,
+    /// The keys of the faults that need not occur, and of the rules that need not take effect.
+    pub(crate) untested: Vec<String>,
+}
+
+#[cfg(test)]
+impl Options {
+    pub(crate) fn with_effort(seconds: u64) -> Self {
+        Self { threads: 1, effort: Some(Duration::from_secs(seconds)), replays_stored: true, ..Self::default() }
+    }
 }
 
 /// What a report calls a hunt.
@@ -103,19 +121,27 @@ pub(crate) enum FailOn {
     /// Every violation, also of a known finding or limit
     #[default]
     Any,
-    /// Only a cause that is not known, or that your rules or your mutant add
+    /// Only a violation that your change adds, or that has no known cause
     New,
 }
 
 pub(crate) struct Outcome {
     pub(crate) label: Label,
+    /// The design in words, without the user's changes.
+    variant: String,
+    /// True if it has such changes, so that each entry is compared with the baseline.
+    is_changed: bool,
     /// The assumptions that follow from the user's own rules and bounds.
     notes: Vec<String>,
     /// If the design is a Kafka release, what its model assumes.
     pub(crate) assumptions: Vec<String>,
     /// The new causes, then the findings, then the known limits and permitted losses. Each group is sorted by harm.
     pub(crate) entries: Vec<Entry>,
+    /// The baseline's violations that the change fixes, or for which that is undecided.
+    pub(crate) fixed: Vec<Entry>,
     pub(crate) coverage: Coverage,
+    /// If nothing else fails the hunt, a sentence for each of the user's keys that had no effect.
+    untested: Vec<String>,
     /// With an effort, this is the counted work, so that the reports do not depend on the machine.
     pub(crate) seconds: f64,
     effort: Option<Duration>,
@@ -126,7 +152,8 @@ pub(crate) struct Outcome {
     fail_on: FailOn,
     unconditional: bool,
     refuses_losses: bool,
-    /// The argument of `--until`, if no entry has that cause or property.
+    /// The own names of what `--until` selects, and its argument if no entry has that cause or property.
+    wanted: Vec<String>,
     pub(crate) missed: Option<String>,
     /// True if the hunt ended at the cause of `--until`.
     pub(crate) has_found_wanted: bool,
@@ -154,8 +181,11 @@ impl Outcome {
         let has_failure = self.entries.iter().any(|entry| self.fails(entry));
         // A limit costs only its own hunt, so the others still need their evidence.
         let is_explained = has_failure || self.has_found_wanted || self.cut.is_some();
-        ledger.require(&self.label.name, is_explained || self.coverage.has_evidence, || {
+        ledger.require(&self.label.name, is_explained || self.coverage.has_evidence && self.untested.is_empty(), || {
             let limit = if self.effort.is_some() { "--effort" } else { "--time-limit" };
+            if self.coverage.has_evidence {
+                return format!("{} Raise {limit}, or list that key under `untested` in a file's `expect`.", self.untested.join(" "));
+            }
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });
         self.cut.iter().for_each(|_| ledger.mark(Cause::Lost));
@@ -186,13 +216,17 @@ pub(crate) fn keys_that_are_off(custom: &Custom) -> Vec<String> {
 pub(crate) struct Hunt<'a> {
     /// The design and the pinned keys, with the least bounds.
     question: Question,
+    /// The same on the first size, with the rules as the user wrote them.
+    given: Question,
     /// That question on the first size that fits it.
     pub(crate) design: Custom,
     /// The variant in the least bounds, without the pins.
     general: Custom,
-    base: Base,
+    is_fixed_variant: bool,
+    /// The hunt of the design without the user's changes, if it has any.
+    baseline: Option<Box<Self>>,
     plan: Plan,
-    stored: Vec<Stored>,
+    stored: Arc<[Stored]>,
     repairs: Vec<Repair>,
     lab: Lab<'a>,
     options: Options,
@@ -218,16 +252,45 @@ struct Work {
 
 impl<'a> Hunt<'a> {
     /// The bounds in `question` are pinned.
-    pub(crate) fn new(registry: &'a Registry, mut question: Question, options: Options) -> Result<Self, QuestionError> {
+    pub(crate) fn new(registry: &'a Registry, question: Question, options: Options) -> Result<Self, QuestionError> {
+        let mut hunt = Self::alone(registry, question.clone(), options, None)?;
+        let baseline = baseline_of(&question, &hunt.design);
+        let has_settings = hunt.question.bounds.len() > baseline.bounds.len();
+        if has_settings || baseline.base != question.base || !hunt.design.changed_rules.is_empty() {
+            // The other pins can be valid only with a setting.
+            let with_settings = Question { bounds: hunt.question.bounds.clone(), ..baseline.clone() };
+            hunt.set_baseline(baseline).or_else(|_| hunt.set_baseline(with_settings))?;
+        }
+        Ok(hunt)
+    }
+
+    fn set_baseline(&mut self, question: Question) -> Result<(), QuestionError> {
+        let (now, effort) = (Instant::now(), self.options.effort.map(|effort| effort / BASELINE_SHARE));
+        let options = Options { effort, until: None, ..self.options.clone() };
+        let baseline = Self::alone(self.lab.registry, question, options, Some(Arc::clone(&self.stored)))?;
+        self.baseline = Some(Box::new(baseline));
+        if let Some(end) = self.limits.deadline.as_mut().filter(|_| effort.is_none()) {
+            *end -= end.saturating_duration_since(now) / BASELINE_SHARE;
+        }
+        Ok(())
+    }
+
+    fn alone(
+        registry: &'a Registry,
+        mut question: Question,
+        options: Options,
+        stored: Option<Arc<[Stored]>>,
+    ) -> Result<Self, QuestionError> {
         question.walks = Some(Question::EXHAUSTIVE);
         let least = registry.customize(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
         plan::pin(&mut question, &least);
         let pinned = question.bounds.iter().map(|(key, _)| key.clone()).collect();
         let build = |size: &Change| {
-            registry.customize(&Question { bounds: [&size.0[..], &question.bounds].concat(), ..question.clone() })
+            let sized = Question { bounds: [&size.0[..], &question.bounds].concat(), ..question.clone() };
+            registry.customize(&sized).map(|custom| (sized, custom))
         };
         let plan = Plan::new(&least, &question.bounds, &|size| build(size).is_ok());
-        let custom =
+        let (given, custom) =
             build(&plan.sizes[0]).or_else(|error| plan.sizes.iter().find_map(|size| build(size).ok()).ok_or(error))?;
         let wanted = options.until.as_ref().map_or(Ok(Vec::new()), |until| triage::causes_named(until, &custom))?;
         // A bug's name would win over the plain rule with which the hunt repairs it.
@@ -244,9 +307,12 @@ impl<'a> Hunt<'a> {
             has_panicked: false,
             failed_assertion: None,
         };
+        let variant = Name::of(&question.base).variant;
         Ok(Self {
-            base: Base::new(&question, &custom),
-            stored: Stored::all(registry, custom.model()),
+            is_fixed_variant: Shipped::named(custom.model()).is_some_and(|one| ["fixed", one.fixed].contains(&variant)),
+            baseline: None,
+            given,
+            stored: stored.unwrap_or_else(|| Stored::all(registry, custom.model()).into()),
             general: least,
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },
             repairs: Repair::all(&custom),
@@ -265,11 +331,11 @@ impl<'a> Hunt<'a> {
         })
     }
 
-    /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
-    pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
-        let (start, mut announced) = (Instant::now(), HashSet::new());
+    /// Searches this side, and names the causes. Returns true if it has ended at the cause of `--until`.
+    fn watch(&self, start: Instant, progress: &mut dyn FnMut(&str, &[Entry])) -> bool {
+        let mut announced = HashSet::new();
         std::thread::scope(|scope| {
-            let (hunt, (running, ended)) = (&self, mpsc::channel::<()>());
+            let (hunt, (running, ended)) = (self, mpsc::channel::<()>());
             scope.spawn(move || {
                 hunt.search();
                 drop(running);
@@ -283,62 +349,93 @@ impl<'a> Hunt<'a> {
                     _ => {}
                 }
                 let mut entries = self.entries();
-                let line =
-                    format!("{} s: {}; {}", start.elapsed().as_secs(), self.work().tally, report::so_far(&entries));
+                let (seconds, new) = (start.elapsed().as_secs(), entries.iter().filter(|one| one.is_new()).count());
+                let line = format!("{seconds} s: {}; causes: {} ({new} new)", self.work().tally, entries.len());
                 entries.retain(|entry| entry.is_new() && announced.insert(entry.name()));
                 progress(&line, &entries);
             }
         });
-        let (has_found_wanted, mut notes) = (self.has_found_wanted(), self.design.notes.clone());
-        notes.extend(self.name_causes());
-        let (mut entries, work) = (self.entries(), self.work());
-        entries.sort_by_key(|entry| {
-            let place = entry.cause().finding().map(fencepost_core::findings::Finding::rank);
-            // A summary has only the first counterexample, so that must be about the user's own change.
-            let remoteness = entry.is_new().then(|| (!entry.other_rules.is_empty(), !entry.cause().is_new()));
-            (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
-        });
+        let has_found_wanted = self.has_found_wanted();
+        // The experiments that name a cause would meet a failed assertion again.
+        if !self.work().has_panicked {
+            self.name_causes();
+        }
+        has_found_wanted
+    }
+
+    /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
+    pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
+        let start = Instant::now();
+        let has_found_wanted = self.watch(start, progress);
+        if let Some(baseline) = self.baseline.as_ref().filter(|_| !has_found_wanted && self.work().cut.is_none()) {
+            baseline.watch(start, &mut |line, _| progress(&format!("{line} in the baseline"), &[]));
+        }
+        let sides = || std::iter::once(&self).chain(self.baseline.as_deref());
+        let is_safe = sides().all(|side| !side.work().has_panicked);
+        let mut fixed =
+            self.baseline.as_ref().filter(|_| is_safe).map(|one| self.compare_with(one)).unwrap_or_default();
+        let mut entries = self.entries();
+        for all in [&mut entries, &mut fixed] {
+            all.sort_by_key(|entry| {
+                let place = entry.cause().finding().map(fencepost_core::findings::Finding::rank);
+                let remoteness = entry.is_new().then(|| (!entry.is_added(), !entry.cause().is_new()));
+                (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
+            });
+        }
+        for entry in entries.iter_mut().filter(|entry| entry.is_new() && !entry.case.is_stall()) {
+            let Entry { case, diagnosis, .. } = &*entry;
+            let mut steps = Counterexample::of(case.custom.subject.as_ref(), &case.path, case.property_id());
+            // The comparison explains an added violation, unless it is a known bug.
+            if is_safe && (!entry.is_added() || diagnosis.known().is_some()) {
+                steps.explain(self.lab.registry, case.custom.subject.as_ref(), Some(diagnosis));
+            }
+            entry.counterexample = Some(steps);
+        }
         let is_listed = has_found_wanted || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
-        Outcome {
+        let spent = sides().map(|side| side.work().spent).sum();
+        let cut = sides().find_map(|side| side.work().cut.clone());
+        let failed_assertion = sides().find_map(|side| side.work().failed_assertion.clone());
+        let coverage = {
+            let work = self.work();
+            Coverage::new(&self, &work.ladder, &work.tally)
+        };
+        let mut outcome = Outcome {
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
+            wanted: self.wanted.clone(),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),
-            notes,
+            notes: self.design.notes.clone(),
+            variant: design_in_words(self.baseline.as_ref().map_or(&self.general, |baseline| &baseline.general)),
+            is_changed: self.baseline.is_some(),
             label,
             entries,
-            coverage: Coverage::new(&self, &work.ladder, &work.tally),
+            fixed,
+            coverage,
+            untested: Vec::new(),
             fail_on: self.options.fail_on,
             unconditional: self.question.unconditional,
             refuses_losses: self.options.refuses_losses,
-            seconds: self.options.effort.map_or(start.elapsed(), |_| work.spent).as_secs_f64(),
+            seconds: self.options.effort.map_or(start.elapsed(), |_| spent).as_secs_f64(),
             seed: self.options.seed,
-            cut: work.cut.clone(),
-            failed_assertion: work.failed_assertion.clone(),
+            cut,
+            failed_assertion,
             effort: self.options.effort,
             has_found_wanted,
+        };
+        if outcome.conclusion().exit_code() == 0 && !has_found_wanted {
+            outcome.untested = self.untested(&outcome);
         }
+        outcome
     }
 
-    /// Leaves out the known limits of the fixes that the hunt itself has applied.
+    /// The violations of the user's own design.
     fn entries(&self) -> Vec<Entry> {
-        let is_reported = |entry: &&Entry| !(entry.needs_fixes && entry.cause().limit().is_some());
         let found = self.found();
-        found
-            .entries
-            .iter()
-            .filter(is_reported)
-            .map(|entry| Entry {
-                properties: found.properties_of(entry),
-                is_expected: self.expects(entry),
-                other_rules: self.other_rules(&entry.case.custom),
-                ..entry.clone()
-            })
-            .collect()
-    }
-
-    fn other_rules(&self, other: &Custom) -> Vec<String> {
-        let differs =
-            |rule: &&About| self.design.rules.iter().any(|own| own.name == rule.name && own.value != rule.value);
-        other.rules.iter().filter(differs).map(|rule| format!("{}={}", rule.name, text(&rule.value))).collect()
+        let reported = |entry: &Entry| Entry {
+            properties: found.properties_of(entry),
+            is_expected: self.expects(entry),
+            ..entry.clone()
+        };
+        found.entries.iter().filter(|entry| !entry.needs_fixes).map(reported).collect()
     }
 
     fn expects(&self, entry: &Entry) -> bool {
@@ -356,8 +453,8 @@ impl<'a> Hunt<'a> {
     fn has_found_wanted(&self) -> bool {
         let found = self.found();
         let wanted = |until: &String| {
-            found.entries.iter().any(|entry| {
-                entry.name() == *until && (entry.cause().finding().is_none() || entry.harm().0 == 0)
+            found.entries.iter().filter(|entry| !entry.needs_fixes).any(|entry| {
+                entry.name() == *until && (entry.cause().finding().is_none() || entry.harm().1 == 0)
                     || entry.stands_for(until)
                     || entry.cause().brings_back(until, &entry.case)
                     || found.properties_of(entry).contains(&until.as_str())

@@ -30,6 +30,12 @@ impl TryFrom<String> for Change {
 }
 
 impl Change {
+    /// The bounds of `to` that differ from those of `from`.
+    pub(super) fn between(from: &Custom, to: &Custom) -> Self {
+        let changed = to.bounds.iter().zip(&from.bounds).filter(|(new, old)| new.value != old.value);
+        Self(changed.map(|(key, _)| (key.name.clone(), text(&key.value))).collect())
+    }
+
     /// Adds `other`. Of two numbers for one key, the larger wins.
     pub(super) fn with(mut self, other: &Self) -> Self {
         for (key, value) in &other.0 {
@@ -81,8 +87,6 @@ pub(super) struct Plan {
     /// The keys that permit a loss. After [`Plan::new`], only those that the user has switched on.
     pub(super) permits: IndexMap<String, Permit>,
     fixed: Vec<String>,
-    /// The findings that the fixed variant has, although a rule removes them.
-    pub(super) remaining: Vec<String>,
     prices: Option<Prices>,
 }
 
@@ -152,6 +156,11 @@ impl Plan {
             .flat_map(|key| (2..=MOST_NODES).map(|count| (key.clone(), count.to_string())));
         let larger = nodes.map(|nodes| raise(effective.clone(), &nodes));
         std::iter::once(effective.clone()).chain(larger).find(is_valid).unwrap_or_else(|| size.clone())
+    }
+
+    /// True if a size or a fault gives a key this value.
+    pub(super) fn has(&self, pair: &(String, String)) -> bool {
+        self.sizes.iter().chain(&self.large).chain(self.faults.values().flatten()).any(|one| one.0.contains(pair))
     }
 
     pub(super) fn prices(&self) -> Prices {

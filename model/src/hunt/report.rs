@@ -4,80 +4,107 @@ use std::fmt::Write;
 
 use fencepost_core::engine::fair::Stall;
 use fencepost_core::engine::program;
-use fencepost_core::registry::Registry;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
-use super::base::Regression;
+use super::baseline::{Effect, Presence};
 use super::{Entry, Label, Outcome, conclusion};
-use crate::cause::{Case, Cause, Diagnosis, Length};
+use crate::cause::{Case, Cause, Length, rejected_in};
 use crate::check::verdict::Answer;
-use crate::render::check::counterexample::Counterexample;
 use crate::render::check::markdown::{code_block, escaped, page, row};
 use crate::render::check::scope::{self, assumptions};
 use crate::render::steps::counted;
-use crate::render::text::numbered;
-use crate::render::text::paragraph;
+use crate::render::text::{aligned, covered, hanging, numbered, paragraph};
 use crate::route::inflected;
 
-pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> String {
-    let mut out = format!("{}\n", headline(outcome));
+pub(crate) fn text(outcome: &Outcome, verbose: bool) -> String {
+    let length = match outcome.effort {
+        Some(effort) => format!("with effort {} and", effort.as_secs()),
+        None => format!("for {:.0} s, with", outcome.seconds),
+    };
+    let mut out =
+        format!("{}\n  Hunted {} {length} seed {}.\n", headline(outcome), heading(&outcome.label), outcome.seed);
     out.extend(outcome.missed.iter().map(|until| paragraph(&format!("The hunt did not find {until}."))));
     out.extend(outcome.label.ignored.iter().map(|sentence| paragraph(sentence)));
     out.extend(outcome.failed_assertion.iter().map(ToString::to_string));
-    for (number, entry) in (1..).zip(&outcome.entries) {
-        let _ =
-            write!(out, "\n{number}. {}\n{}", title(entry), details(entry, counterexample(entry, registry).as_ref()));
-    }
+    out += &findings(outcome, &|entry| verbose || !outcome.is_changed || is_notable(outcome, entry));
     if verbose {
         return out + "\n" + &coverage(outcome);
     }
-    let covered = fencepost_fixtures::program::wrap(&outcome.coverage.brief(), 100).join("\n");
     let notes: String = outcome.notes.iter().map(|note| paragraph(note)).collect();
-    format!(
-        "{out}\n{covered}\n{notes}{}--verbose says what else was not covered.\n",
-        scope::warnings(&outcome.coverage.warnings)
-    )
+    format!("{out}\n{}{notes}{}", covered(&outcome.coverage.brief()), scope::warnings(&outcome.coverage.warnings))
 }
 
-/// The last lines of the command: one for a pass, or one for each hunt that fails.
+/// The last lines of the command: the totals of each hunt, with the worst result at the end.
 pub(crate) fn result(outcomes: &[Outcome]) -> String {
-    let failures: String = outcomes.iter().filter_map(failure).flat_map(|line| ["FAIL  ".to_owned(), line]).collect();
-    if !failures.is_empty() {
-        return format!("\n{failures}");
-    }
-    let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
-    let hunts = inflected(&format!("{} hunt(s)", outcomes.len()), outcomes.len() != 1);
-    if entries().next().is_none() {
-        format!("\nPASS  No violation in {hunts}.\n")
-    } else if entries().all(|entry| entry.cause().permitted().is_some()) {
-        format!("\nPASS  Only losses that the settings permit in {hunts}.\n")
+    let mut sorted: Vec<_> = outcomes.iter().collect();
+    sorted.sort_by_key(|outcome| outcome.conclusion().exit_code());
+    let line = |outcome: &Outcome| {
+        let word = ["PASS", "FAIL"].get(usize::from(outcome.conclusion().exit_code())).unwrap_or(&"ERROR");
+        let name = if outcomes.len() > 1 { format!("{}: ", outcome.label.name) } else { String::new() };
+        format!("{word}  {name}{}\n", totals(outcome))
+    };
+    std::iter::once("\n".to_owned()).chain(sorted.into_iter().map(line)).collect()
+}
+
+/// The number of bugs on which the change has this effect.
+fn count(outcome: &Outcome, effect: Effect) -> usize {
+    let all = outcome.entries.iter().chain(&outcome.fixed);
+    all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none()).count()
+}
+
+/// The numbers of known bugs, of causes that are not known, and of permitted losses in the design.
+fn kinds(Outcome { entries, .. }: &Outcome) -> [usize; 3] {
+    let permitted = entries.iter().filter(|entry| entry.cause().permitted().is_some()).count();
+    let unknown = entries.iter().filter(|entry| entry.cause().is_new() || entry.is_at_boundary).count();
+    [entries.len() - unknown - permitted, unknown, permitted]
+}
+
+fn with_noun(count: usize, noun: &str) -> String {
+    format!("{count} {}", inflected(noun, count != 1))
+}
+
+fn headline(outcome: &Outcome) -> String {
+    let (variant, [known, unknown, permitted]) = (&outcome.variant, kinds(outcome));
+    let [fixed, added] = [Effect::Fixed, Effect::Added].map(|effect| count(outcome, effect));
+    let sentence = match (outcome.is_changed, outcome.has_found_wanted || outcome.cut.is_some()) {
+        (false, _) if known + unknown == 0 => format!("In {variant}, the hunt found no violation."),
+        (false, _) => format!("In {variant}, the hunt found {} and {unknown} new.", with_noun(known, "known bug(s)")),
+        (true, true) => {
+            format!("Against {variant}, this adds {} so far, but the hunt ended early.", with_noun(added, "bug(s)"))
+        }
+        (true, false) => format!("Against {variant}, this fixes {} and adds {added}.", with_noun(fixed, "bug(s)")),
+    };
+    if permitted == 0 {
+        sentence
     } else {
-        format!("\nPASS  No new cause in {hunts}. With --fail-on new, known causes do not fail the run.\n")
+        format!("{sentence} The settings permit {}.", with_noun(permitted, "loss(es)"))
     }
 }
 
-fn failure(outcome: &Outcome) -> Option<String> {
-    let (name, conclusion) = (&outcome.label.name, outcome.conclusion());
-    let failing: Vec<_> = outcome.entries.iter().filter(|entry| outcome.fails(entry)).collect();
-    let mut parts = Vec::new();
-    if let Some(worst) = failing.first() {
-        let new = failing.iter().filter(|entry| entry.is_new()).count();
-        let causes = inflected(&format!("{} cause(s) ({new} new)", failing.len()), failing.len() > 1);
-        parts.push(format!(
-            "{causes}{} {}.",
-            if failing.len() > 1 { ", the worst of them" } else { ":" },
-            worst.name()
-        ));
-        if failing.iter().any(|entry| outcome.refuses(entry)) {
-            parts.push("The file is unconditional, so it refuses a loss that its settings permit.".to_owned());
-        } else if new == 0 {
-            parts.push("To accept known causes, add --fail-on new.".to_owned());
-        }
+/// The counts, and why they do not explain the exit code.
+fn totals(outcome: &Outcome) -> String {
+    let ([known, unknown, permitted], conclusion) = (kinds(outcome), outcome.conclusion());
+    let mut parts = vec![format!("{unknown} new, {known} known")];
+    if outcome.is_changed {
+        let effects = [Effect::Fixed, Effect::Added, Effect::Unchanged, Effect::Undecided].into_iter();
+        let effects = effects.filter(|effect| *effect != Effect::Undecided || count(outcome, *effect) > 0);
+        parts = effects.map(|effect| format!("{} {effect}", count(outcome, effect))).collect();
     }
-    parts.extend(outcome.cut.iter().map(|cut| format!("Cut short: {cut}.")));
-    parts.extend(conclusion.untested(name).map(|_| "Nothing was tested.".to_owned()));
-    (conclusion.exit_code() != 0).then(|| format!("{name}: {}\n", parts.join(" ")))
+    parts.extend((permitted > 0).then(|| format!("{permitted} permitted")));
+    let failing = || outcome.entries.iter().filter(|entry| outcome.fails(entry));
+    let reason = match (&outcome.cut, conclusion.untested(&outcome.label.name)) {
+        (Some(cut), _) => format!(". Cut short: {cut}."),
+        (_, Some(advice)) => format!(". NOTHING TESTED: {advice}"),
+        _ if failing().any(|entry| outcome.refuses(entry)) => {
+            ". The file is unconditional, so it refuses a loss that its settings permit.".to_owned()
+        }
+        _ if failing().any(Entry::is_added) || failing().next().is_none() => String::new(),
+        _ if !failing().any(Entry::is_new) => ". To accept known causes, add --fail-on new.".to_owned(),
+        _ if outcome.is_changed => ". A violation has no known cause.".to_owned(),
+        _ => String::new(),
+    };
+    parts.join(", ") + &reason
 }
 
 /// A new cause for the log of a hunt that goes on.
@@ -85,73 +112,111 @@ pub(crate) fn news(entry: &Entry) -> String {
     format!("{}\n  {}\n", title(entry), command(&entry.case))
 }
 
-/// Only a new cause has its steps in the report, because it has no page.
-fn counterexample(entry: &Entry, registry: &Registry) -> Option<Counterexample> {
-    let Entry { diagnosis, case, .. } = entry;
-    let subject = case.custom.subject.as_ref();
-    (entry.is_new() && !case.is_stall())
-        .then(|| Counterexample::of(registry, subject, &case.path, case.property_id(), Some(diagnosis)))
-}
-
-/// What a hunt has found so far, for its progress line. A log repeats that line, so it names no cause.
-pub(super) fn so_far<'a>(entries: impl IntoIterator<Item = &'a Entry>) -> String {
-    let (all, new) = entries.into_iter().fold((0, 0), |(all, new), one| (all + 1, new + usize::from(one.is_new())));
-    match all {
-        0 => "no violation".to_owned(),
-        1 => format!("1 cause ({new} new)"),
-        causes => format!("{causes} causes ({new} new)"),
-    }
-}
-
 /// An entry for the reports of a hunt that has not ended: its title, and its part of `verdicts`.
 pub(crate) fn found(entry: &Entry) -> (String, Value) {
     (format!("found: {}, in {}", title(entry), entry.case.custom.subject.name()), verdict(entry, true))
-}
-
-fn headline(outcome: &Outcome) -> String {
-    let (permitted, others): (Vec<_>, Vec<_>) =
-        outcome.entries.iter().partition(|entry| entry.cause().permitted().is_some() && !entry.is_new());
-    let mut found = so_far(others);
-    match permitted.len() {
-        0 => {}
-        1 => found.push_str(", besides 1 loss that the settings permit,"),
-        losses => found = format!("{found}, besides {losses} losses that the settings permit,"),
-    }
-    let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}."));
-    let untested =
-        outcome.conclusion().untested(&outcome.label.name).map(|advice| format!(" NOTHING TESTED: {advice}"));
-    let problem = cut.or(untested).unwrap_or_default();
-    let length = match outcome.effort {
-        Some(effort) => format!("with effort {} and", effort.as_secs()),
-        None => format!("in {:.0} s, with", outcome.seconds),
-    };
-    format!("{}: {found} {length} seed {}.{problem}", heading(&outcome.label), outcome.seed)
 }
 
 fn heading(Label { name, design, .. }: &Label) -> String {
     if name == design { name.clone() } else { format!("{name} ({design})") }
 }
 
-fn title(Entry { diagnosis, case, regression, is_expected, .. }: &Entry) -> String {
-    let title = diagnosis.words(Length::Long).unwrap_or_else(|| format!("{} is violated", case.property_name()));
-    match regression {
-        _ if *is_expected => format!("Expected by the file: {title}"),
-        _ if diagnosis.cause.is_new() => format!("NEW: {title}"),
-        Some(_) => format!("NEW in this design: {title}"),
-        None => title,
-    }
+/// False for a known cause that the change leaves as it is, unless the user has asked for it.
+fn is_notable(outcome: &Outcome, entry: &Entry) -> bool {
+    let is_wanted = |name: &String| *name == entry.name() || entry.properties.contains(&name.as_str());
+    entry.compared.as_ref().is_some_and(|one| !matches!(one.presence, Presence::Same(_)))
+        || entry.is_new()
+        || entry.is_expected
+        || outcome.refuses(entry)
+        || outcome.wanted.iter().any(is_wanted)
 }
 
-fn details(entry: &Entry, counterexample: Option<&Counterexample>) -> String {
+/// The rows of the comparison, and then each of the fixed entries and of the selected ones.
+fn findings(outcome: &Outcome, is_shown: &dyn Fn(&Entry) -> bool) -> String {
+    let (shown, hidden): (Vec<_>, Vec<_>) = outcome.entries.iter().partition(|entry| is_shown(entry));
+    let mut rows = vec![["", "", &outcome.variant, "with the change"].map(str::to_owned).to_vec()];
+    rows.extend(outcome.fixed.iter().filter_map(|entry| cells(entry, true)));
+    rows.extend(shown.iter().filter_map(|entry| cells(entry, false)));
+    let others = format!("{} (--verbose)", with_noun(hidden.len(), "known cause(s)"));
+    rows.extend((!hidden.is_empty()).then(|| vec![Effect::Unchanged.to_string(), others]));
+    let mut out = if outcome.is_changed && rows.len() > 1 { format!("\n{}", aligned(&rows)) } else { String::new() };
+    for entry in shown {
+        let word = if outcome.fails(entry) { "FAIL  " } else { "KNOWN " };
+        let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
+    }
+    for entry in &outcome.fixed {
+        let word = if entry.effect() == Some(Effect::Fixed) { "PASS  " } else { "SKIP  " };
+        let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
+    }
+    out
+}
+
+/// An entry's row: the effect, its name, and its result without and with the change.
+fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
+    let (compared, fails) = (entry.compared.as_ref()?, |case: &Case| format!("FAIL, {}", counted(case.path.steps())));
+    let other = match &compared.presence {
+        Presence::Same(case) => fails(case),
+        Presence::Elsewhere(_) => "FAIL, other bounds".to_owned(),
+        Presence::Absent => "PASS".to_owned(),
+        Presence::NotFound(_) | Presence::Undecided(_) => "not found".to_owned(),
+    };
+    let report = entry.cause().limit().and_then(|limit| Some(limit.report.as_ref()?.name.clone()));
+    let known = entry.cause().reported_finding().map(|one| one.name.to_owned()).or(report);
+    let name = known.or_else(|| entry.diagnosis.known_name()).unwrap_or_else(|| entry.diagnosis.property.to_owned());
+    let [without, with] = if is_of_baseline { [fails(&entry.case), other] } else { [other, fails(&entry.case)] };
+    Some(vec![compared.effect.to_string(), name, without, with])
+}
+
+fn title(entry: &Entry) -> String {
+    let title =
+        entry.diagnosis.words(Length::Long).unwrap_or_else(|| format!("{} is violated", entry.diagnosis.property));
+    let lead = match entry.effect() {
+        Some(Effect::Fixed) => "Fixed: ",
+        _ if entry.is_expected => "Expected by the file: ",
+        _ if entry.is_added() => "Added: ",
+        Some(Effect::Undecided) => "Undecided: ",
+        _ if entry.is_new() => "NEW: ",
+        _ => "",
+    };
+    format!("{lead}{title}")
+}
+
+fn details(outcome: &Outcome, entry: &Entry) -> String {
     let case = &entry.case;
     let steps = match stall(case) {
         Some(stall) => {
             numbered(&case.custom.subject.narrate(&case.path).expect("the hunt found this path"))
                 + &endless_steps(&stall)
         }
-        None => counterexample.map(Counterexample::text).unwrap_or_default(),
+        None => entry.counterexample.iter().map(crate::check::counterexample::Counterexample::text).collect(),
     };
-    format!("{}{steps}  {}\n", paragraph(&description(entry, counterexample.is_none())), command(case))
+    let comparison = Some(comparison(outcome, entry)).filter(|text| !text.is_empty()).map(|text| hanging("  ", &text));
+    format!("{}{steps}{}  {}\n", paragraph(&description(entry)), comparison.unwrap_or_default(), command(case))
+}
+
+/// What the experiments on the other side have shown.
+fn comparison(outcome: &Outcome, entry: &Entry) -> String {
+    let Some(compared) = &entry.compared else { return String::new() };
+    let is_of_baseline = outcome.fixed.iter().any(|one| std::ptr::eq(one, entry));
+    let there = if is_of_baseline { "With the change".to_owned() } else { format!("In {}", outcome.variant) };
+    let parting = compared.parting.iter().map(|(step, how)| format!("The designs part at step {step}. {how}"));
+    let mut sentences: Vec<_> = parting.collect();
+    sentences.extend(match &compared.presence {
+        Presence::Elsewhere(_) => {
+            Some(format!("{there}, other bounds have the same cause, so the change only reaches it earlier."))
+        }
+        Presence::NotFound(why) | Presence::Undecided(why) => {
+            Some(format!("{there}, these steps do not violate the property, but the experiment is undecided: {why}."))
+        }
+        Presence::Same(_) | Presence::Absent => None,
+    });
+    let property = entry.diagnosis.property;
+    let left = outcome.entries.iter().filter(|other| is_of_baseline && other.properties.contains(&property)).count();
+    sentences.extend(
+        (left > 0)
+            .then(|| format!("The design still violates {property} through {}.", with_noun(left, "other cause(s)"))),
+    );
+    sentences.join(" ")
 }
 
 /// The command that shows the case's own steps.
@@ -162,50 +227,35 @@ fn command(case: &Case) -> String {
     format!("{} show {}{}{path}", program(), subject.name(), property.unwrap_or_default())
 }
 
-fn description(entry: &Entry, with_harm: bool) -> String {
-    let Entry { diagnosis: Diagnosis { cause, .. }, case, needs_fixes, regression, properties, other_rules, .. } =
-        entry;
-    let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
+fn description(entry: &Entry) -> String {
+    let Entry { case, properties, counterexample, .. } = entry;
+    let (cause, subject, id, steps) = (entry.cause(), &case.custom.subject, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
-    let stall = stall(case);
-    let mut sentences = vec![match &stall {
+    let mut sentences = vec![match stall(case) {
         Some(Stall { goal, rounds, .. }) => format!(
             "The faults stop after {steps} steps, but {rounds} rounds of a fair schedule miss the goal that {goal}."
         ),
         None => format!("{} fails in {}{length}.", subject.property_title(id), counted(steps)),
     }];
-    let story = subject.story(&case.path);
-    if with_harm && cause.limit().is_none() {
-        sentences.extend(
-            story.as_ref().and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
-        );
-    }
+    let story = subject.story(&case.path).filter(|_| counterexample.is_none() && cause.limit().is_none());
+    sentences.extend(story.and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())));
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),
+        _ if entry.effect() == Some(Effect::Fixed) => None,
         _ => cause.repair().map(|repair| format!("It disappears {repair}.{}", repair.warning())),
     });
-    sentences.extend(regression.map(|regression| match regression {
-        Regression::NotInBase if cause.limit().is_some() && cause.reported_finding().is_none() => {
-            "The limit is known, but these steps reach it only with your rules or mutant.".to_owned()
-        }
-        Regression::NotInBase => "Without your rules and mutant, these steps do not violate the property.".to_owned(),
-        Regression::ClaimedFixed => "The fixed variant is meant to remove this cause.".to_owned(),
-        Regression::AtBoundary => {
-            "The fixed variant is meant to pass these steps, which test a fix's boundary.".to_owned()
-        }
-    }));
+    let rejected = rejected_in(&case.custom).pop().filter(|_| entry.is_added() && entry.diagnosis.known().is_none());
+    sentences.extend(rejected.map(|(_, flaw)| format!("A KIP rejected this design. {flaw}")));
+    let boundary = "The fixed variant is meant to pass these steps, which test a fix's boundary.";
+    sentences.extend(entry.is_at_boundary.then(|| boundary.to_owned()));
     if let [_, others @ ..] = &properties[..]
         && !others.is_empty()
     {
         sentences.push(format!("The cause also violates {}.", others.join(", ")));
     }
-    let limit = cause.similar_limit(case);
-    sentences.extend(limit.map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
-    sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
-    if !other_rules.is_empty() {
-        sentences.push(format!("Unlike your design, these steps have the fixes {}.", other_rules.join(", ")));
-    }
+    sentences
+        .extend(cause.similar_limit(case).map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
     sentences.join(" ")
 }
 
@@ -236,6 +286,9 @@ pub(crate) fn json(outcomes: &[Outcome]) -> String {
             "ignored": outcome.label.ignored,
             "assumptions": outcome.assumptions,
             "verdicts": outcome.entries.iter().map(|entry| verdict(entry, outcome.fails(entry))).collect::<Vec<_>>(),
+            "summary": headline(outcome),
+            "baseline": outcome.is_changed.then_some(&outcome.variant),
+            "fixed": outcome.fixed.iter().map(|entry| verdict(entry, false)).collect::<Vec<_>>(),
             "coverage": outcome.coverage,
             "warnings": outcome.coverage.warnings,
             "cut": outcome.cut.is_some(),
@@ -248,14 +301,15 @@ pub(crate) fn json(outcomes: &[Outcome]) -> String {
             "exit_code": conclusion.exit_code(),
         })
     };
-    let mut hunts: Vec<_> = outcomes.iter().map(of_one).collect();
-    let verdicts: Vec<_> = hunts.iter().filter_map(|hunt| hunt["verdicts"].as_array()).flatten().cloned().collect();
-    let json = match hunts.len() {
-        1 => hunts.remove(0),
+    let hunts: Vec<_> = outcomes.iter().map(of_one).collect();
+    let all = |key| hunts.iter().filter_map(|hunt| hunt[key].as_array()).flatten().collect::<Vec<_>>();
+    let json = match &hunts[..] {
+        [only] => only.clone(),
         _ => json!({
             "version": env!("CARGO_PKG_VERSION"),
             "hunts": hunts,
-            "verdicts": verdicts,
+            "verdicts": all("verdicts"),
+            "fixed": all("fixed"),
             "exit_code": conclusion(outcomes).exit_code(),
         }),
     };
@@ -263,7 +317,7 @@ pub(crate) fn json(outcomes: &[Outcome]) -> String {
 }
 
 /// One suite per hunt, and one test per cause.
-pub(crate) fn junit(outcomes: &[Outcome], registry: &Registry) -> String {
+pub(crate) fn junit(outcomes: &[Outcome]) -> String {
     let mut report = Report::new(program());
     for outcome in outcomes {
         let mut suite = TestSuite::new(&outcome.label.name);
@@ -274,8 +328,17 @@ pub(crate) fn junit(outcomes: &[Outcome], registry: &Registry) -> String {
             } else {
                 TestCaseStatus::skipped()
             };
-            status.set_message(title(entry)).set_description(details(entry, counterexample(entry, registry).as_ref()));
+            status.set_message(title(entry)).set_description(details(outcome, entry));
             suite.add_test_case(TestCase::new(entry.name(), status));
+        }
+        for entry in &outcome.fixed {
+            let is_fixed = entry.effect() == Some(Effect::Fixed);
+            let mut test = TestCase::new(
+                entry.name(),
+                if is_fixed { TestCaseStatus::success() } else { TestCaseStatus::skipped() },
+            );
+            test.set_system_out(format!("{}\n{}", title(entry), details(outcome, entry)));
+            suite.add_test_case(test);
         }
         // With exit code 1, an entry shows the failure.
         let mut status = if outcome.conclusion().exit_code() > 1 {
@@ -283,12 +346,12 @@ pub(crate) fn junit(outcomes: &[Outcome], registry: &Registry) -> String {
         } else {
             TestCaseStatus::success()
         };
-        status.set_message(headline(outcome));
+        status.set_message(totals(outcome));
         if let Some(failed) = &outcome.failed_assertion {
             status.set_description(failed.to_string());
         }
         let mut whole = TestCase::new("the run as a whole", status);
-        whole.set_system_out(coverage(outcome));
+        whole.set_system_out(format!("{}\n{}", headline(outcome), coverage(outcome)));
         whole.add_properties(outcome.coverage.warnings.iter().map(|warning| ("warning", warning.as_str())));
         whole.add_properties(outcome.label.ignored.iter().map(|sentence| ("note", sentence.as_str())));
         suite.add_test_case(whole);
@@ -297,8 +360,8 @@ pub(crate) fn junit(outcomes: &[Outcome], registry: &Registry) -> String {
     report.to_string().expect("writing XML to a string cannot fail")
 }
 
-/// A table of the hunts, then the worst cause of each that fails, and then all causes and the coverage, folded.
-pub(crate) fn markdown(outcomes: &[Outcome], registry: &Registry) -> String {
+/// A table of the hunts, then what each fixes, adds or fails for, and then all causes and the coverage, folded.
+pub(crate) fn markdown(outcomes: &[Outcome]) -> String {
     let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
     let result = match conclusion(outcomes).exit_code() {
         0 if entries().next().is_none() => "no violation found",
@@ -309,51 +372,25 @@ pub(crate) fn markdown(outcomes: &[Outcome], registry: &Registry) -> String {
         _ => "FAILED",
     };
     let warned = if outcomes.iter().all(|one| one.coverage.warnings.is_empty()) { "" } else { "; see the warnings" };
-    let (mut rows, mut sections, mut folded, mut shown) = (String::new(), Vec::new(), String::new(), Vec::new());
-    for outcome @ Outcome { label, entries, coverage: covered, .. } in outcomes {
-        let failing: Vec<_> = entries.iter().filter(|entry| outcome.fails(entry)).collect();
-        let problem = (outcome.conclusion().exit_code() > 1).then(|| headline(outcome));
-        let failure = problem.or_else(|| failing.first().map(|worst| title(worst)));
-        rows += &row(&label.name, failure.as_deref(), &format!("Found {}. {}", so_far(entries), covered.brief()));
+    let (mut rows, mut sections, mut folded) = (String::new(), Vec::new(), String::new());
+    for outcome @ Outcome { label, coverage: covered, .. } in outcomes {
+        let [tried, absent] = covered.brief();
+        let failure = (outcome.conclusion().exit_code() != 0).then(|| totals(outcome));
+        rows += &row(
+            &label.name,
+            failure.as_deref(),
+            &format!("{} Covered: {tried}. Not covered: {absent}.", headline(outcome)),
+        );
         sections.extend(outcome.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
-        // The second hunt of a design finds the same causes again.
-        let key = |entry: &Entry| (entry.case.custom.protocol, entry.name());
-        let failing: Vec<_> = failing.into_iter().filter(|entry| !shown.contains(&key(entry))).collect();
-        shown.extend(failing.iter().map(|entry| key(entry)));
-        sections.extend(failing.split_first().map(|(worst, others)| section(label, worst, others, registry)));
+        let told =
+            findings(outcome, &|entry| is_notable(outcome, entry) || !outcome.is_changed && outcome.fails(entry));
+        let section =
+            format!("### {}\n\n{}\n{}\n", escaped(&heading(label)), escaped(&headline(outcome)), code_block(&told));
+        sections.extend((!told.is_empty()).then_some(section));
         sections.extend(covered.warnings.iter().map(|one| format!("- {}: {}\n\n", escaped(&label.name), escaped(one))));
-        let ignored: String = label.ignored.iter().map(|sentence| paragraph(sentence)).collect();
-        let causes: String = entries
-            .iter()
-            .flat_map(|entry| {
-                [
-                    title(entry),
-                    "\n".to_owned(),
-                    paragraph(&description(entry, true)),
-                    format!("  {}\n", command(&entry.case)),
-                ]
-            })
-            .collect();
-        let _ = writeln!(folded, "{}\n{ignored}{causes}{}", headline(outcome), coverage(outcome));
+        let _ = writeln!(folded, "{}", text(outcome, true));
     }
     page(&format!("Hunt: {result}{warned}"), &rows, sections, &folded)
-}
-
-fn section(label: &Label, worst: &Entry, others: &[&Entry], registry: &Registry) -> String {
-    let mut out = format!("### {}\n\n{}\n\n", escaped(&heading(label)), escaped(&title(worst)));
-    let _ = match counterexample(worst, registry) {
-        Some(steps) => writeln!(
-            out,
-            "{}\n\n{}To see it:\n\n{}",
-            escaped(&description(worst, false)),
-            steps.markdown(),
-            code_block(&command(&worst.case))
-        ),
-        None => writeln!(out, "{}", code_block(&details(worst, None))),
-    };
-    let others: Vec<_> = others.iter().map(|entry| escaped(&entry.name())).collect();
-    out.extend((!others.is_empty()).then(|| format!("These causes also fail the hunt: {}.\n\n", others.join(", "))));
-    out
 }
 
 /// An entry, with the keys that a violation has in the report of `check`.
@@ -373,9 +410,14 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "shortest": shortest,
         "stall": stall(&entry.case),
         "properties": entry.properties,
-        "new": entry.is_new(),
+        "command": command(&entry.case),
+        "change": entry.effect(),
+        "other_configuration": entry.compared.as_ref().and_then(|one| Some(one.other.as_ref()?.subject.name())),
+        "parts_at": entry.compared.as_ref().and_then(|one| Some(one.parting.as_ref()?.0)),
+        "reached_earlier": entry.compared.as_ref().is_some_and(|one| matches!(one.presence, Presence::Elsewhere(_))),
+        "new": entry.is_new() && entry.effect() != Some(Effect::Fixed),
         "expected_by_file": entry.is_expected,
-        "regression": entry.regression.is_some(),
+        "regression": entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,
         "stored": entry.is_stored,
     });
     for (key, value) in entry.diagnosis.keys() {
@@ -392,6 +434,7 @@ mod tests {
     use crate::cause::{Lab, Repair};
     use crate::embedded::{Model, records};
     use fencepost_core::engine::fair;
+    use fencepost_core::registry::Registry;
     use fencepost_core::registry::custom::Question;
 
     /// The endless truncation of KAFKA-15608.
@@ -406,7 +449,8 @@ mod tests {
         let case = lab.case(question, fair::PROPERTY, &script).expect("a stall");
         assert!(!lab.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
         let entry = Entry::new(Cause::Unknown, case);
-        let text = format!("{}\n{}", title(&entry), details(&entry, None));
+        let steps = endless_steps(&stall(&entry.case).expect("a stall"));
+        let text = format!("{}\n{}\n{steps}", title(&entry), description(&entry));
         let (head, repeated) = text.split_once("only these steps repeat").expect("a loop");
         assert!(head.starts_with("NEW: work-ends") && repeated.contains("fetch from offset"), "{text}");
         assert!(verdict(&entry, true)["stall"]["goal"].as_str().is_some_and(|goal| goal.starts_with("every running")));

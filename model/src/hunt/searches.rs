@@ -109,7 +109,7 @@ impl Hunt<'_> {
             return None;
         }
         // The first search stops at a violation, because the fix of its cause changes the states anyway.
-        let wanted = if rung.all_fixes { 0 } else { !self.found().unrepairable(self.question.unconditional) };
+        let wanted = if rung.all_fixes { 0 } else { !self.unrepairable() };
         let (known, time) = (self.fixes(&|_, _| false).len(), rung.time().min(most));
         let handle = move |custom: &Custom, searched: Searched| {
             let fixable = self.enter((&question, custom), &searched, &fixes);

@@ -13,7 +13,7 @@ const FEWER: u16 = 20;
 impl Hunt<'_> {
     /// Other variants have stalls whose causes are not recorded.
     pub(super) fn takes_fair_runs(&self) -> bool {
-        self.base.is_fixed_variant && self.design.subject.has_goals()
+        self.is_fixed_variant && self.design.subject.has_goals()
     }
 
     /// Returns `None` if the drawn bounds are invalid.

@@ -14,7 +14,6 @@ use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::history::{Bug, history};
 use indexmap::IndexMap;
 
-use super::base::Regression;
 use super::boundaries::Boundary;
 use super::enlarged::enlarged;
 use super::plan::Change;
@@ -56,9 +55,9 @@ pub(super) struct Stored {
     /// The question that it was found in.
     origin: Question,
     /// The configuration of that question.
-    custom: Custom,
+    pub(super) custom: Custom,
     /// The keys in which it differs from the general bounds.
-    pub(super) bounds: Change,
+    bounds: Change,
     pub(super) property: usize,
     /// `None` if the model was edited, and no longer has the path's steps.
     pub(super) script: Option<Script>,
@@ -75,13 +74,12 @@ impl Stored {
         let general = build(&format!("{protocol}/fixed/{GENERAL}"));
         let load = |about: &str, configuration: &str, property: &str, path: &dyn Fn(&Custom) -> Option<Indices>| {
             let custom = build(configuration);
-            let raised = custom.bounds.iter().zip(&general.bounds).filter(|(own, least)| own.value != least.value);
             // A mistake can break an invariant in the path's own design, which need not be the hunted one.
             let script = catch_unwind(AssertUnwindSafe(|| custom.subject.stored_script(&path(&custom)?).ok()));
             Self {
                 about: about.to_owned(),
                 origin: Question::parse(configuration).expect("a built-in name is valid"),
-                bounds: Change(raised.map(|(key, _)| (key.name.clone(), text(&key.value))).collect()),
+                bounds: Change::between(&general, &custom),
                 property: custom.subject.find_property(property).expect("a stored path names its property"),
                 script: script.ok().flatten(),
                 is_boundary: false,
@@ -159,7 +157,7 @@ impl Hunt<'_> {
         };
         let mut lost = Vec::new();
         for stored in paths.into_iter().take_while(|_| goes_on()) {
-            let candidates = self.bounds_of(stored);
+            let candidates = self.bounds_of(&self.own_bounds(stored), &stored.custom);
             let Some((question, custom)) = self.fitting(stored, &candidates) else {
                 self.work().tally.stored.unfit += 1;
                 continue;
@@ -206,7 +204,7 @@ impl Hunt<'_> {
         let probes = short.chain(self.plan.long_probes.iter().map(|bounds| (bounds, LONG_PROBE_TIME)));
         for (bounds, time) in probes.take_while(|_| self.options.replays_stored && goes_on()) {
             let Some((question, _)) = self.within(bounds.clone()) else { continue };
-            let properties = !self.found().unrepairable(self.question.unconditional);
+            let properties = !self.unrepairable();
             let probe = Misfit { question, properties, is_likely: false };
             let enter = (self.search_stored(&probe, time).search)();
             enter();
@@ -241,18 +239,19 @@ impl Hunt<'_> {
         })
     }
 
-    /// The user's design in the path's bounds, raised as far as the pins need, and without the events that are off.
+    /// The user's design in the bounds of `small`, raised as far as the pins need.
     ///
     /// If the pins add brokers or members, the same bounds come first with those idle.
-    fn bounds_of(&self, stored: &Stored) -> Vec<(Question, Custom)> {
+    pub(super) fn bounds_of(&self, bounds: &Change, small: &Custom) -> Vec<(Question, Custom)> {
         let is_valid = |bounds: &Change| self.within(bounds.clone()).is_some();
-        let raised = self.plan.raised(&self.own_bounds(stored), &self.general, &self.question.bounds, &is_valid);
+        let raised = self.plan.raised(bounds, &self.general, &self.question.bounds, &is_valid);
         let Some((question, custom)) = self.within(raised.clone()) else { return Vec::new() };
-        let idle = idle(&stored.custom, &custom).and_then(|idle| self.within(raised.with(&idle)));
+        let idle = idle(small, &custom).and_then(|idle| self.within(raised.with(&idle)));
         idle.into_iter().chain([(question, custom)]).collect()
     }
 
-    fn own_bounds(&self, stored: &Stored) -> Change {
+    /// The path's bounds without the events that are off.
+    pub(super) fn own_bounds(&self, stored: &Stored) -> Change {
         Change(stored.bounds.0.iter().filter(|(key, _)| !self.plan.off.contains_key(key)).cloned().collect())
     }
 
@@ -283,9 +282,9 @@ impl Hunt<'_> {
         self.work().tally.note_stored(&case);
         // The right model passes such a path, so no known cause excuses its failure.
         if stored.is_boundary && stored.case(&self.lab, stored.origin.clone()).is_some() {
-            let (known, regression) = (self.lab.diagnose(&case).cause, Some(Regression::AtBoundary));
+            let known = self.lab.diagnose(&case).cause;
             if !known.is_new() {
-                return self.record(Entry { regression, ..Entry::new(known, case) });
+                return self.record(Entry { is_at_boundary: true, ..Entry::new(known, case) });
             }
         }
         let further = self.wanted_violation(stored, &case);
@@ -301,16 +300,17 @@ impl Hunt<'_> {
         let about = Some(stored.about.as_str());
         let fix = Finding::named(&stored.about).and_then(|finding| finding.rule);
         let mutant = Name::of(&self.question.base).mutant;
+        let has_changed = |rule: &str| self.design.changed_rules.iter().any(|(key, _)| key == rule);
         let is_undone = |bug: &Bug| {
             mutant.is_some() && bug.mutant.as_deref() == mutant
-                || self.base.has_changed(&bug.key())
-                || bug.fixed_rules().any(|(key, _)| self.base.has_changed(key))
+                || has_changed(&bug.key())
+                || bug.fixed_rules().any(|(key, _)| has_changed(key))
         };
         self.wanted.contains(&stored.about)
             || mutant == about
             || history().bugs.iter().any(|bug| bug.id == stored.about && is_undone(bug))
-            || self.base.has_changed_to(&stored.about)
-            || fix.is_some_and(|(key, _)| self.base.has_changed(key)) && self.lacks_fix(stored)
+            || self.design.changed_rules.iter().any(|(key, value)| stored.about.split_once('=') == Some((key, value)))
+            || fix.is_some_and(|(key, _)| has_changed(key)) && self.lacks_fix(stored)
     }
 
     fn lacks_fix(&self, stored: &Stored) -> bool {
@@ -322,10 +322,9 @@ impl Hunt<'_> {
 mod tests {
     use super::*;
     use crate::embedded::MODELS;
-    use crate::hunt::{FailOn, Options};
+    use crate::hunt::Options;
     use fencepost_core::engine::effort;
     use fencepost_core::engine::keys::About;
-    use fencepost_core::engine::limits::Limits;
     use fencepost_core::engine::simulate::Random;
 
     /// The keys that count brokers, members, partitions or their like.
@@ -394,17 +393,7 @@ mod tests {
         ] {
             let pins = Change::try_from(pins.to_owned()).expect("a change").0;
             for bounds in [Vec::new(), pins] {
-                let options = Options {
-                    refuses_losses: false,
-                    seed: 0,
-                    threads: 1,
-                    limits: Limits::default(),
-                    effort: Some(Duration::from_secs(1)),
-                    replays_stored: true,
-                    until: Some("new".to_owned()),
-                    fail_on: FailOn::New,
-                    expected: Vec::new(),
-                };
+                let options = Options { until: Some("new".to_owned()), ..Options::with_effort(1) };
                 let question = Question { bounds: bounds.clone(), ..Question::parse(design).expect("a name") };
                 let hunt = Hunt::new(&registry, question, options).expect("a design");
                 effort::set_prices(hunt.plan.prices());

@@ -16,10 +16,11 @@ use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::names::Name;
 
 use super::Hunt;
-use super::base::Regression;
+use super::baseline::{Compared, Effect};
 use super::plan::Change;
 use crate::cause::{Case, Cause, Diagnosis, Limit, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::bugs_of_model;
+use crate::check::counterexample::Counterexample;
 
 /// The time for the search that proves a counterexample shortest, if that needs the symbolic engine.
 const PROOF_TIME: Duration = Duration::from_secs(3);
@@ -40,17 +41,20 @@ pub(crate) struct Entry {
     /// It is preliminary until the hunt has ended.
     pub(crate) diagnosis: Diagnosis,
     pub(crate) case: Case,
-    /// True if the violation was seen only with the fixes of other causes, and not in the user's design.
-    pub(crate) needs_fixes: bool,
-    pub(crate) regression: Option<Regression>,
+    /// True if the violation was seen only with the fixes of other causes. It then guides the searches, but is not reported.
+    pub(super) needs_fixes: bool,
+    /// Until the hunt has ended, only an added violation has its comparison.
+    pub(crate) compared: Option<Compared>,
+    /// True if the fixed variant fails on a path at the boundary of a fix, which only an edited handler can cause.
+    pub(super) is_at_boundary: bool,
     /// True if a stored path led to the violation.
     pub(crate) is_stored: bool,
     /// In a report, true if a question file of the design expects this cause.
     pub(crate) is_expected: bool,
     /// In a report, the names of all properties that the cause was seen to violate. That of `case` comes first.
     pub(crate) properties: Vec<&'static str>,
-    /// In a report, the rules in which `case` differs from the user's design, as `KEY=VALUE`.
-    pub(crate) other_rules: Vec<String>,
+    /// In a report, the steps of a new violation. A known one has a page.
+    pub(crate) counterexample: Option<Counterexample>,
 }
 
 impl Entry {
@@ -59,11 +63,12 @@ impl Entry {
             diagnosis: Diagnosis::preliminary(cause, &case),
             case,
             needs_fixes: false,
-            regression: None,
+            compared: None,
+            is_at_boundary: false,
             is_stored: false,
             is_expected: false,
             properties: Vec::new(),
-            other_rules: Vec::new(),
+            counterexample: None,
         }
     }
 
@@ -85,8 +90,17 @@ impl Entry {
         })
     }
 
+    pub(crate) fn effect(&self) -> Option<Effect> {
+        self.compared.as_ref().map(|compared| compared.effect)
+    }
+
+    /// True if the change adds the violation. A loss that a setting permits is no bug.
+    pub(crate) fn is_added(&self) -> bool {
+        self.effect() == Some(Effect::Added) && self.cause().permitted().is_none()
+    }
+
     pub(crate) fn is_new(&self) -> bool {
-        (self.cause().is_new() || self.regression.is_some()) && !self.is_expected
+        (self.cause().is_new() || self.is_added() || self.is_at_boundary) && !self.is_expected
     }
 
     /// The bounds that differ from the least ones.
@@ -94,9 +108,9 @@ impl Entry {
         Change(Question::parse(self.case.custom.subject.name()).expect("it is a name").bounds)
     }
 
-    /// Lower is more telling: a worse harm, and then a path of the user's design that is known to be the shortest.
-    pub(super) fn harm(&self) -> (usize, bool) {
-        (harm(self.cause(), &self.case), self.needs_fixes || !self.case.shortest && self.cause().repair().is_some())
+    /// Lower is more telling: a path of the user's design, a worse harm, and then a path that is known to be the shortest.
+    pub(super) fn harm(&self) -> (bool, usize, bool) {
+        (self.needs_fixes, harm(self.cause(), &self.case), !self.case.shortest && self.cause().repair().is_some())
     }
 
     /// If a more telling violation of the cause may exist, returns the index of its property.
@@ -205,15 +219,6 @@ impl Found {
         Some(entry)
     }
 
-    /// The properties with a violation that no repair removes, one bit each.
-    pub(super) fn unrepairable(&self, unconditional: bool) -> u64 {
-        let entries = self
-            .entries
-            .iter()
-            .filter(|entry| entry.cause().repair().is_none() && (entry.cause().permitted().is_none() || unconditional));
-        entries.fold(0, |bits, entry| bits | 1 << entry.case.property)
-    }
-
     /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
     /// The repair of a new cause may also remove the code that a mutant is planted in.
     pub(super) fn hides_cause(&self, repair: &Repair, custom: &Custom) -> bool {
@@ -234,7 +239,7 @@ impl Found {
     /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.
     fn is_news(&mut self, guess: &Cause, case: &Case) -> bool {
         let name = name(guess, case);
-        let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (harm(guess, case), false));
+        let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (false, harm(guess, case), false));
         let certain = guess.repair().is_some_and(|repair| !self.hides_cause(&repair, &case.custom));
         // A violation to which no known cause fits is never skipped.
         let is_unexplained = matches!(guess, Cause::Unknown) && self.entry(&name).is_none();
@@ -256,7 +261,28 @@ impl Hunt<'_> {
         let is_found = |repair: &Repair| {
             found.entries.iter().any(|entry| entry.cause().repair().is_some_and(|whole| repair.is_part_of(&whole)))
         };
-        self.repairs.iter().filter(|repair| is_found(repair) && !leave_out(&found, repair)).cloned().collect()
+        let fixes = self.repairs.iter().filter(|repair| is_found(repair) && self.keeps_change(repair));
+        fixes.filter(|repair| !leave_out(&found, repair)).cloned().collect()
+    }
+
+    /// False if the repair undoes a rule or the mutant of the user's. It can name a cause, but no search applies it.
+    pub(super) fn keeps_change(&self, repair: &Repair) -> bool {
+        let mut rules = self.design.changed_rules.iter();
+        !matches!(repair, Repair::Mutant(_)) && rules.all(|(key, _)| !repair.changes(key) && !repair.implies(key))
+    }
+
+    /// The properties with a violation that no search repairs, one bit each.
+    pub(super) fn unrepairable(&self) -> u64 {
+        let stays = |entry: &&Entry| {
+            entry.cause().repair().is_none_or(|repair| !self.keeps_change(&repair))
+                && (entry.cause().permitted().is_none() || self.question.unconditional)
+        };
+        self.found().entries.iter().filter(stays).fold(0, |bits, entry| bits | 1 << entry.case.property)
+    }
+
+    /// The entry with this name, if it has a violation of the user's design.
+    pub(super) fn shown(&self, name: &str) -> Option<Entry> {
+        self.found().entry(name).filter(|entry| !entry.needs_fixes).cloned()
     }
 
     /// The likely cause of a violation that was found with the repairs in `applied`. It takes no search.
@@ -312,17 +338,11 @@ impl Hunt<'_> {
         let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
         let guessed = name(&guess, &case);
         self.note_property(&guess, &case, &[], Care::Brief);
-        if self.found().entry(&guessed).is_some_and(Entry::is_new) {
+        if self.found().entry(&guessed).is_some_and(Entry::is_added) {
             return;
         }
-        if let Some(own) = self.beyond_base(&case) {
-            // The path of a rejected rule is the record of its harm, even if the base has a similar violation.
-            let is_rejected = about.is_some_and(|about| self.base.has_changed_to(about));
-            let added =
-                if is_rejected { Some((self.lab.diagnose(&own).cause, own)) } else { self.missing_in_base(&own) };
-            if let Some((cause, case)) = added {
-                return self.record_added(cause, case);
-            }
+        if let Some(added) = self.beyond_baseline(&case).and_then(|own| self.added(&own)) {
+            return self.record_added(added, Care::Brief);
         }
         if about == Some(&guessed) {
             self.record(self.entry(guess, case, &[], Care::Brief));
@@ -341,13 +361,12 @@ impl Hunt<'_> {
         let guess = self.guess(case, applied);
         let guessed = name(&guess, case);
         self.note_property(&guess, case, applied, Care::Full);
-        if !self.found().entry(&guessed).is_some_and(Entry::is_new)
-            && let Some(own) = self.beyond_base(case)
-            && self.found().is_due(format!("{guessed} beyond the base"), case)
-            && let Some((cause, case)) = self.missing_in_base(&own)
-            && !cause.is_new()
+        if !self.found().entry(&guessed).is_some_and(Entry::is_added)
+            && let Some(own) = self.beyond_baseline(case)
+            && self.found().is_due(format!("{guessed} beyond the baseline"), case)
+            && let Some(added) = self.added(&own)
         {
-            self.record_added(cause, case);
+            self.record_added(added, Care::Full);
         }
         let mut repair = guess.repair();
         if self.found().is_news(&guess, case)
@@ -362,14 +381,15 @@ impl Hunt<'_> {
     /// Shrinks and attributes a violation. Returns `None` if it adds nothing to the entries.
     pub(super) fn examine(&self, case: &Case, applied: &[Repair], care: Care) -> Option<Entry> {
         let is_known = |cause: &Cause, case: &Case| {
-            let rank = (!self.wants_property_of(case), (harm(cause, case), false));
+            let rank = (!self.wants_property_of(case), (false, harm(cause, case), false));
             let is_as_good = |entry: &Entry| (!self.wants_property_of(&entry.case), entry.harm()) <= rank;
             self.found().entry(&name(cause, case)).is_some_and(is_as_good)
         };
         let (cause, lowered) = self.lab.lowered_with_cause(case);
         self.found().note(&cause, &lowered);
         // If the steps as they were found fail with the known cause's fix too, they have a second cause.
-        if let Some(fix) = cause.repair().filter(|fix| !cause.is_new() && !applied.contains(fix))
+        if let Some(fix) =
+            cause.repair().filter(|fix| !cause.is_new() && !applied.contains(fix) && self.keeps_change(fix))
             && let Some(rest) = self.lab.moved(case, repaired(&case.question, [&fix]))
             && let Some(second) = self.examine(&rest, &[applied, &[fix]].concat(), care)
         {
@@ -394,37 +414,33 @@ impl Hunt<'_> {
         let mut case = shrunk.filter(same_cause).unwrap_or(lowered);
         let limits = Limits { states: None, ..self.lab.limits.clone() };
         let searched = |question| effort::within(proving, || self.lab.searched(question, property, &limits));
-        // The configuration should name the user's own design, and not the repairs of other causes. They stay only if
-        // another cause has a shorter violation in these bounds, which `show` would print instead.
-        let own = self.own(&case.question);
-        let mut needs_fixes = false;
+        let (own, mut needs_fixes) = (self.own(&case.question), false);
         if !(case.shortest && applied.is_empty()) {
             case = match searched(own.clone()) {
                 Some(shortest) if same_cause(&shortest) => shortest,
-                Some(_) if case.shortest || applied.is_empty() => case,
-                None if applied.is_empty() => case,
-                Some(_) => searched(repaired(&own, applied)).filter(same_cause).unwrap_or(case),
-                None => self.lab.moved(&case, own).filter(same_cause).unwrap_or_else(|| {
+                _ if applied.is_empty() => case,
+                _ => self.lab.moved(&case, own).filter(same_cause).unwrap_or_else(|| {
                     needs_fixes = true;
                     case
                 }),
             };
         }
-        let regression = (!needs_fixes && self.is_claimed_fixed(&cause)).then_some(Regression::ClaimedFixed);
-        Entry { needs_fixes, regression, ..Entry::new(cause, case) }
+        Entry { needs_fixes, ..Entry::new(cause, case) }
     }
 
-    /// Enters a violation that the base does not have.
-    fn record_added(&self, cause: Cause, case: Case) {
-        let smaller = self.entry(cause.clone(), case.clone(), &[], Care::Brief).case;
-        let case = if self.beyond_base(&smaller).is_some() { smaller } else { case };
-        self.record(Entry { regression: Some(Regression::NotInBase), ..Entry::new(cause, case) });
+    /// Enters a violation that the baseline does not have, or a smaller one that it does not have either.
+    fn record_added(&self, (cause, case, compared): (Cause, Case, Compared), care: Care) {
+        let smaller = self.entry(cause.clone(), case.clone(), &[], care).case;
+        let case = if self.beyond_baseline(&smaller).is_some() { smaller } else { case };
+        self.record(Entry { compared: Some(compared), ..Entry::new(cause, case) });
     }
 
     pub(super) fn record(&self, entry: Entry) {
         let (mut found, name) = (self.found(), entry.name());
         found.note(entry.cause(), &entry.case);
-        let rank = |entry: &Entry| (!entry.is_new(), !self.wants_property_of(&entry.case), entry.harm());
+        let rank = |entry: &Entry| {
+            (entry.needs_fixes, !entry.is_added(), !entry.is_new(), !self.wants_property_of(&entry.case), entry.harm())
+        };
         if found.entry(&name).is_some_and(|known| rank(known) <= rank(&entry)) {
             return;
         }

@@ -303,12 +303,9 @@ impl<'a> Checker<'a> {
 }
 
 impl Draft {
-    /// The fixes that the hunt has applied on the entry's path are apart from the user's own rules.
     fn of(entry: &Entry) -> Self {
-        let mut question = Question { walks: None, ..entry.case.question.clone() };
-        let is_hunts = |(key, value): &mut (String, String)| entry.other_rules.contains(&format!("{key}={value}"));
-        let fixes = question.rules.extract_if(.., is_hunts).map(|(key, value)| Repair::rule(&key, &value)).collect();
-        Self { question, fixes, expected: Expected::default() }
+        let question = Question { walks: None, ..entry.case.question.clone() };
+        Self { question, fixes: Vec::new(), expected: Expected::default() }
     }
 
     /// Each change raises one of these numbers.

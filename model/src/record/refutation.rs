@@ -3,10 +3,8 @@
 //! A violation refutes a claim if the bug's own fix removes it. The bug's `needs` play no part, because they restate the claim.
 
 use std::collections::HashMap;
-use std::time::Duration;
 
 use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::engine::limits::Limits;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{GENERAL, Registry};
@@ -14,11 +12,11 @@ use fencepost_core::registry::{GENERAL, Registry};
 use super::claims::{bounds, checker};
 use crate::bugs::{Known, lines};
 use crate::cause::{Case, Repair, trigger_of};
-use crate::hunt::{Entry, FailOn, Hunt, Label, Options, keys_that_are_off};
+use crate::hunt::{Entry, Hunt, Label, Options, keys_that_are_off};
 use crate::question_file::CHANGES;
 use crate::settings::Effect;
 
-const EFFORT: Duration = Duration::from_secs(4);
+const EFFORT: u64 = 4;
 /// A read from a deposed leader. The fixes of the bugs that skip records also remove it, but the claims are about
 /// the skipped records, which other properties show. After a clean election, such a read returns committed records.
 const STALE_READ: &str = "P5-zombie";
@@ -45,17 +43,7 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
 }
 
 fn hunt(registry: &Registry, name: &str, seed: u64) -> Vec<Entry> {
-    let options = Options {
-        refuses_losses: false,
-        seed,
-        threads: 1,
-        limits: Limits::default(),
-        effort: Some(EFFORT),
-        replays_stored: true,
-        until: None,
-        fail_on: FailOn::Any,
-        expected: Vec::new(),
-    };
+    let options = Options { seed, ..Options::with_effort(EFFORT) };
     let hunt = Question::parse(name).and_then(|question| Hunt::new(registry, question, options));
     let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(Label::of(name), &mut |_, _| {});
     assert!(outcome.cut.is_none() && outcome.seconds > 0.0, "the hunt of {name} did not finish");

@@ -50,3 +50,24 @@ pub(crate) fn numbered(steps: &[String]) -> String {
     }
     text
 }
+
+/// Aligns the cells of each row, indented by two spaces. The last cell of a row can be wider than its column.
+pub(crate) fn aligned(rows: &[Vec<String>]) -> String {
+    let most = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let width = |column: usize| {
+        let cells = rows.iter().filter(|row| column + 1 < row.len()).map(|row| row[column].len());
+        cells.max().unwrap_or(0) + 3
+    };
+    let widths: Vec<_> = (0..most).map(width).collect();
+    let line = |row: &Vec<String>| {
+        let line = row.iter().zip(&widths).fold("  ".to_owned(), |line, (cell, width)| format!("{line}{cell:width$}"));
+        line.trim_end().to_owned() + "\n"
+    };
+    rows.iter().map(line).collect()
+}
+
+/// What a run covered, and what it did not. An empty text gets no line.
+pub(crate) fn covered(texts: &[String; 2]) -> String {
+    let lines = ["Covered:     ", "Not covered: "].into_iter().zip(texts).filter(|(_, text)| !text.is_empty());
+    lines.map(|(start, text)| hanging(start, text)).collect()
+}

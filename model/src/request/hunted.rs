@@ -32,6 +32,8 @@ pub(crate) struct Hunted {
     pub(crate) expected: Vec<String>,
     /// True if one of its files is unconditional, and so refuses the losses that its own settings permit.
     pub(crate) refuses_losses: bool,
+    /// The keys that need have no effect: those that its files list, and those that the user has not set.
+    pub(crate) untested: Vec<String>,
 }
 
 impl Hunted {
@@ -62,6 +64,7 @@ impl Hunted {
                 first.label.ignored.push(format!("{} has the same design.", hunted.label.name));
                 first.label.ignored.extend(hunted.label.ignored);
                 first.expected.extend(hunted.expected);
+                first.untested.extend(hunted.untested);
                 first.refuses_losses |= hunted.refuses_losses;
             }
         }
@@ -90,7 +93,13 @@ impl Hunted {
         let missing =
             Release::of(registry.model_of(protocol), variant).as_ref().map(Release::missing_bounds).unwrap_or_default();
         question.bounds.splice(..0, missing);
-        Ok(Self { label: Label::of(design), question, expected: Vec::new(), refuses_losses: false })
+        Ok(Self {
+            label: Label::of(design),
+            question,
+            expected: Vec::new(),
+            refuses_losses: false,
+            untested: Vec::new(),
+        })
     }
 
     /// A file's other bounds are small so that its search ends. As pins, they would only hide violations.
@@ -105,6 +114,7 @@ impl Hunted {
         hunted.question.bounds.extend(settings);
         hunted.question.rules.clone_from(&given.rules);
         hunted.expected = with_causes(check, registry, &Limits::default()).1;
+        hunted.untested.clone_from(&check.expected.untested);
         hunted.refuses_losses = given.unconditional;
 
         let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
@@ -189,6 +199,9 @@ impl Hunted {
         more.label.ignored.clear();
         // The file has not asked for these events.
         more.refuses_losses = false;
+        // The first hunt has required the effects.
+        more.untested =
+            [&self.question.rules, &pins, &events].into_iter().flatten().map(|(key, _)| key.clone()).collect();
         more.question.bounds.extend_from_slice(&events);
         Ok((!events.is_empty()).then_some(more))
     }

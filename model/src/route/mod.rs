@@ -21,9 +21,10 @@ mod traced;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::story::Story;
 use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::custom::{Question, QuestionError};
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::fixes;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_core::registry::{Registry, Subject, variant_of_release};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
@@ -124,6 +125,26 @@ pub(crate) fn release_of(subject: &dyn Subject) -> Option<KafkaRelease> {
     let latest = KafkaRelease::latest();
     version
         .or_else(|| (variant_of_release(subject.model(), &latest.to_string()) == Some(name.variant)).then_some(latest))
+}
+
+/// The baseline of a question: its design without the user's rules, mutant and Kafka settings. `custom` has its keys.
+pub(crate) fn baseline_of(question: &Question, custom: &Custom) -> Question {
+    let mut bounds = question.bounds.clone();
+    bounds.retain(|(name, _)| !custom.bounds.iter().any(|key| key.has_kafka_name(name)));
+    let base = Name { mutant: None, ..Name::of(&question.base) }.to_string();
+    Question { base, bounds, rules: Vec::new(), ..question.clone() }
+}
+
+/// A design without changes, as in "Kafka 4.4.0" or "the fixed variant".
+pub(crate) fn design_in_words(custom: &Custom) -> String {
+    let variant = Name::of(custom.subject.name()).variant;
+    match release_of(custom.subject.as_ref()) {
+        Some(release) => format!("Kafka {release}"),
+        None if Shipped::named(custom.model()).is_some_and(|one| one.fixed == variant) => {
+            "the fixed variant".to_owned()
+        }
+        None => format!("the variant {variant}"),
+    }
 }
 
 /// Why no trace passes with the bug and fails with its fix, if a model has it.

@@ -4,9 +4,9 @@ use fencepost_core::registry::Registry;
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 
-use super::counterexample::Counterexample;
 use super::details::{self, headline};
 use crate::cause::{Diagnosis, Length, harm_rank};
+use crate::check::counterexample::Counterexample;
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::verdict::{self, Verdict};
 use crate::render::steps::counted;
@@ -112,7 +112,8 @@ impl<'a> Answer<'a> {
         let Some(worst) = self.violations.first().filter(|one| !one.verdict.as_expected && is_safe) else { return };
         let Some(path) = worst.verdict.path.as_ref().and_then(|path| path.parse().ok()) else { return };
         let (subject, id) = (run.subject.as_ref(), worst.verdict.property.as_str());
-        let counterexample = Counterexample::of(registry, subject, &path, id, run.causes.get(id));
+        let mut counterexample = Counterexample::of(subject, &path, id);
+        counterexample.explain(registry, subject, run.causes.get(id));
         let arguments = run.file_arguments.as_deref().unwrap_or(run.arguments());
         self.commands.extend(details::commands(run, worst.verdict, arguments, program));
         self.counterexample = Some(counterexample);

@@ -114,7 +114,7 @@ fn section(answer: &Answer<'_>) -> String {
         let _ = writeln!(out, "{}\n", escaped(&line));
     }
     out.extend(answer.run.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
-    out.extend(answer.counterexample.iter().map(super::counterexample::Counterexample::markdown));
+    out.extend(answer.counterexample.iter().map(crate::check::counterexample::Counterexample::markdown));
     let mut others = answer.other_violations(false);
     // Without causes of their own, they are short enough to share a line.
     if others.len() > 1 && answer.violations[1..].iter().all(|one| one.cause.is_none() || answer.has_same_cause(one)) {

@@ -6,7 +6,7 @@
 pub(crate) mod answer;
 pub(crate) mod ci;
 mod comparison;
-pub(crate) mod counterexample;
+mod counterexample;
 mod details;
 mod grid;
 mod kip;

@@ -1,0 +1,221 @@
+//! Compares a design with its baseline, which lacks the user's rules, mutant and Kafka settings.
+//!
+//! Each side has a hunt of its own. A violation of one side is then looked for on the other, by the experiments of
+//! [`Hunt::presence`]. What only the design has is added, and what only the baseline has is fixed.
+
+#![expect(clippy::similar_names, reason = "a case has a cause")]
+
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::custom::{Custom, Question};
+
+use super::plan::Change;
+use super::triage::name;
+use super::{Entry, Hunt};
+use crate::cause::{Case, Cause, repaired};
+
+/// The limit of a search on the other side, once a shorter one has left an entry undecided.
+const LAST_STATES: u64 = 2_000_000;
+const CUT: &str = "the search of its bounds was too large";
+const HIDDEN: &str = "another violation of that property hides it from the search of its bounds";
+
+/// What the user's change does to a violation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, strum::Display)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum Effect {
+    Fixed,
+    Added,
+    Unchanged,
+    Undecided,
+}
+
+/// What the experiments have shown about a violation on the other side.
+#[derive(Clone)]
+pub(crate) enum Presence {
+    /// The same steps violate the property there, or other steps with the same cause in the same bounds.
+    Same(Case),
+    /// Only other bounds have the cause there.
+    Elsewhere(Case),
+    Absent,
+    /// The steps are harmless there, and no known path has the cause, but the search of their bounds did not finish.
+    NotFound(&'static str),
+    Undecided(&'static str),
+}
+
+/// An entry's comparison with the other side.
+#[derive(Clone)]
+pub(crate) struct Compared {
+    pub(crate) effect: Effect,
+    pub(crate) presence: Presence,
+    /// The other side within the entry's bounds, unless its settings rule those out.
+    pub(crate) other: Option<Custom>,
+    /// For a fixed or added violation, the step at which the two runs part, and how they differ there.
+    pub(crate) parting: Option<(usize, String)>,
+}
+
+impl Hunt<'_> {
+    /// This side's rules, without the fixes that a hunt has applied, within the bounds of `question`.
+    pub(super) fn own(&self, question: &Question) -> Question {
+        Question { base: self.question.base.clone(), rules: self.question.rules.clone(), ..question.clone() }
+    }
+
+    /// This side within the bounds of a violation of `other`. Its own pins can need larger bounds, and it takes over only
+    /// those settings of `other` that its own hunt would try.
+    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, Custom)> {
+        let mut bounds = Change::between(&self.general, &case.custom);
+        let is_foreign = |key: &String| other.lab.pinned.contains(key) && !self.lab.pinned.contains(key);
+        bounds.0.retain(|pair| !is_foreign(&pair.0) || self.plan.has(pair));
+        let is_equal = |(_, own): &(Question, Custom)| Change::between(&case.custom, own).0.is_empty();
+        let equal = self.within(bounds.clone()).filter(is_equal);
+        let mut all = equal.map_or_else(|| self.bounds_of(&bounds, &case.custom), |equal| vec![equal]);
+        all.iter_mut().for_each(|(question, _)| question.unconditional = case.question.unconditional);
+        all
+    }
+
+    /// If the steps violate the property in the user's design, but not in its baseline, returns them in that design.
+    pub(super) fn beyond_baseline(&self, case: &Case) -> Option<Case> {
+        let mut there = self.baseline.as_ref()?.counterparts(self, case).into_iter();
+        there.all(|(question, _)| self.lab.moved(case, question).is_none()).then_some(())?;
+        self.lab.moved(case, self.own(&case.question))
+    }
+
+    /// Shrinks a result of [`Self::beyond_baseline`], and returns it with its cause if the change adds it.
+    pub(super) fn added(&self, case: &Case) -> Option<(Cause, Case, Compared)> {
+        // A long walk can fail to repeat because of steps that have nothing to do with its violation.
+        let model = &case.custom.subject;
+        let script = model.shortened(&model.script(&case.path), case.property);
+        let short = self.beyond_baseline(&self.lab.case(case.question.clone(), case.property, &script)?)?;
+        let (cause, least) = self.lab.lowered_with_cause(&short);
+        let compared = self.baseline.as_ref()?.compared(self, (&cause, &least), Effect::Added, &self.lab.limits);
+        (compared.effect == Effect::Added).then_some((cause, least, compared))
+    }
+
+    /// Gives each entry its comparison, and returns those of the baseline that the design may not have.
+    pub(super) fn compare_with(&self, baseline: &Self) -> Vec<Entry> {
+        let longer = Limits { states: Some(LAST_STATES), ..self.lab.limits.clone() };
+        let compared = |entry: &Entry, (own, other): (&Self, &Self), if_absent| {
+            let run = |limits| other.compared(own, (entry.cause(), &entry.case), if_absent, limits);
+            Some(run(&self.lab.limits))
+                .filter(|one| !matches!(one.presence, Presence::NotFound(CUT)))
+                .unwrap_or_else(|| run(&longer))
+        };
+        let mut fixed = Vec::new();
+        for entry in baseline.entries().into_iter().filter(|entry| self.shown(&entry.name()).is_none()) {
+            match compared(&entry, (baseline, self), Effect::Fixed) {
+                Compared { presence: Presence::Same(case) | Presence::Elsewhere(case), .. } => {
+                    let diagnosis = self.lab.diagnose(&case);
+                    self.record(Entry { diagnosis, case, ..entry });
+                }
+                compared => fixed.push(Entry { compared: Some(compared), ..entry }),
+            }
+        }
+        let mut entries = self.entries();
+        for entry in &mut entries {
+            entry.compared = Some(compared(entry, (self, baseline), Effect::Added));
+        }
+        self.found().entries = entries;
+        fixed
+    }
+
+    /// Looks for a violation of `other` on this side. If this side lacks it, the change has the effect `if_absent`.
+    fn compared(&self, other: &Self, (cause, case): (&Cause, &Case), if_absent: Effect, limits: &Limits) -> Compared {
+        let counterparts = self.counterparts(other, case);
+        let presence = self.presence(cause, case, &counterparts, limits);
+        let effect = match presence {
+            Presence::Same(_) | Presence::Elsewhere(_) => Effect::Unchanged,
+            Presence::Absent => if_absent,
+            // A counterexample is enough to blame a change, but only a whole search can credit it.
+            Presence::NotFound(_) if if_absent == Effect::Added => Effect::Added,
+            Presence::NotFound(_) | Presence::Undecided(_) => Effect::Undecided,
+        };
+        let other = counterparts.into_iter().next_back().map(|(_, custom)| custom);
+        let lead = if if_absent == Effect::Added { "Without the change" } else { "With the change" };
+        let parting = other.as_ref().filter(|_| effect == if_absent).and_then(|other| {
+            let subject = &case.custom.subject;
+            let (own, other) = (subject.story(&case.path)?, other.subject.repeated(&subject.script(&case.path)));
+            let step = own.fork(&other, case.property_id())?;
+            Some((step, own.contrast(&other, lead, step).unwrap_or_default()))
+        });
+        Compared { effect, presence, other, parting }
+    }
+
+    /// Repeats the steps here, then searches their bounds, and then looks for the cause in other bounds.
+    fn presence(&self, cause: &Cause, case: &Case, counterparts: &[(Question, Custom)], limits: &Limits) -> Presence {
+        if let Some(same) = counterparts.iter().find_map(|(question, _)| self.lab.moved(case, question.clone())) {
+            return Presence::Same(same);
+        }
+        let name_with =
+            |question: &Question| Some(self.lab.registry.customize(question).ok()?.subject.name().to_owned());
+        let own = self.own(&case.question);
+        if cause.repair().is_some_and(|fix| name_with(&repaired(&own, [&fix])) == name_with(&own)) {
+            return Presence::Absent;
+        }
+        let searched = counterparts.last().ok_or("the settings rule out its bounds");
+        let searched = match searched.and_then(|(question, _)| self.sought(cause, case, question.clone(), limits)) {
+            Ok(Some(same)) => return Presence::Same(same),
+            other => other,
+        };
+        let Some(elsewhere) = self.elsewhere(cause, case) else {
+            return searched.map_or_else(Presence::NotFound, |_| Presence::Absent);
+        };
+        // Events alone can match a new bug too, so the cause's fix must confirm them, unless only settings differ.
+        let is_stopped = cause.repair().is_some_and(|fix| !self.lab.survives(case, [&fix]));
+        if is_stopped || self.lab.moved(case, own.clone()).is_some() {
+            return Presence::Elsewhere(elsewhere);
+        }
+        let script = case.custom.subject.script(&case.path);
+        let mut properties = 0..case.custom.subject.properties().len();
+        match searched {
+            Err(doubt) => Presence::Undecided(doubt),
+            Ok(_) if properties.any(|property| self.lab.case(own.clone(), property, &script).is_some()) => {
+                Presence::Undecided("these steps end in another violation there, and other bounds have this cause")
+            }
+            Ok(_) => Presence::Absent,
+        }
+    }
+
+    /// Searches for a violation with this cause. The error says why that is undecided.
+    fn sought(
+        &self,
+        cause: &Cause,
+        case: &Case,
+        mut question: Question,
+        limits: &Limits,
+    ) -> Result<Option<Case>, &'static str> {
+        if case.is_stall() {
+            return Err("no search finds endless work");
+        }
+        let (own, mut applied) = (question.clone(), Vec::new());
+        while let Some(found) = self.lab.shortest(&question, case.property, limits).map_err(|_| CUT)? {
+            let other = self.lab.diagnose(&found).cause;
+            if name(&other, &found) == name(cause, case) {
+                return if applied.is_empty() { Some(found) } else { self.lab.moved(&found, own) }
+                    .map(Some)
+                    .ok_or(HIDDEN);
+            }
+            let fix = other.repair().filter(|fix| !applied.contains(fix) && self.keeps_change(fix)).ok_or(HIDDEN)?;
+            question = repaired(&question, [&fix]);
+            applied.push(fix);
+        }
+        Ok(None)
+    }
+
+    /// A violation with this cause that this side's hunt has found, or to which a stored path leads under its pins.
+    fn elsewhere(&self, cause: &Cause, case: &Case) -> Option<Case> {
+        let (own, finding) = (name(cause, case), cause.reported_finding());
+        let paths = self.stored.iter().filter(|one| one.about == own || finding.is_some_and(|it| it.name == one.about));
+        // Without a later fix, a finding's steps can reach only another of its harms.
+        let harms = cause.finding().into_iter().flat_map(|finding| finding.properties);
+        let harms: Vec<_> = harms.filter_map(|id| self.design.subject.find_property(id).ok()).collect();
+        let mut replayed = paths.flat_map(|stored| {
+            let questions = self.bounds_of(&self.own_bounds(stored), &stored.custom);
+            let properties = [&[stored.property], &harms[..]].concat();
+            let case = |question: &Question, property: &usize| {
+                self.lab.case(question.clone(), *property, stored.script.as_ref()?)
+            };
+            questions.iter().find_map(|(question, _)| properties.iter().find_map(|property| case(question, property)))
+        });
+        let has_cause = |other: &Case| cause.repair().is_none_or(|fix| !self.lab.survives(other, [&fix]));
+        self.shown(&own).map(|entry| entry.case).or_else(|| replayed.find(has_cause))
+    }
+}

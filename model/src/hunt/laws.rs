@@ -1,0 +1,71 @@
+//! The laws of the comparison, on seeded random designs.
+
+use std::collections::BTreeSet;
+
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::findings::FINDINGS;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
+
+use super::baseline::Effect;
+use super::{Entry, Hunt, Label, Options, Outcome};
+use crate::embedded::MODELS;
+
+/// A design with a random fix of a finding, and the same design without it. Another random fix is in both.
+fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
+    let rules: Vec<_> = FINDINGS.iter().filter(|one| one.protocol == model).filter_map(|one| one.rule).collect();
+    let [shared, own] = [(); 2].map(|()| *random.pick(&rules));
+    let design = |rules: &[(&str, &str)]| Question {
+        base: format!("{model}/kafka-4.4/general"),
+        rules: rules.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect(),
+        ..Question::default()
+    };
+    if shared.0 == own.0 { [design(&[own]), design(&[])] } else { [design(&[shared, own]), design(&[shared])] }
+}
+
+/// The two sides have different seeds and efforts, so that they find different paths.
+fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> Outcome {
+    let mut hunt = Hunt::alone(registry, design.clone(), Options::with_effort(1), None).expect("a design");
+    hunt.options.seed = seed + 1;
+    hunt.set_baseline(baseline.clone()).expect("a design");
+    hunt.options.seed = seed;
+    let outcome = hunt.run(Label::of(""), &mut |_, _| {});
+    // Every counterexample replays under the design that it is listed for.
+    for (entries, question) in [(&outcome.entries, design), (&outcome.fixed, baseline)] {
+        let rules = registry.customize(question).expect("a design").changed_rules;
+        for Entry { case, .. } in entries.iter().filter(|entry| !entry.case.is_stall()) {
+            let Question { bounds, unconditional, .. } = case.question.clone();
+            let own = registry.customize(&Question { bounds, unconditional, ..question.clone() }).expect("valid");
+            assert_eq!((own.subject.name(), &own.changed_rules), (case.custom.subject.name(), &rules));
+            let violated = own.subject.violated(&case.path).expect("the steps exist");
+            assert!(violated.iter().any(|property| property.id == case.property_id()), "{}", own.subject.name());
+        }
+    }
+    outcome
+}
+
+fn names(outcome: &Outcome, effect: Effect) -> BTreeSet<String> {
+    let all = outcome.entries.iter().chain(&outcome.fixed);
+    all.filter(|entry| entry.effect() == Some(effect)).map(Entry::name).collect()
+}
+
+/// Returns the number of bugs that the random fix removes.
+fn assert_laws(model: &str, seed: u64) -> usize {
+    let (registry, [with, without]) = (Registry::shipped(), random_designs(model, &mut Random::new(seed, 0)));
+    let itself = compared(&registry, &with, &with, seed);
+    assert_eq!(names(&itself, Effect::Unchanged).len(), itself.entries.len() + itself.fixed.len(), "{with:?}");
+    let (applied, undone) = (compared(&registry, &with, &without, seed), compared(&registry, &without, &with, seed));
+    assert_eq!(names(&undone, Effect::Added), names(&applied, Effect::Fixed), "{with:?}");
+    names(&applied, Effect::Fixed).len()
+}
+
+#[test]
+fn a_design_equals_itself_and_undoing_a_fix_adds_what_applying_it_fixes() {
+    assert!(assert_laws("gaps", 0) + assert_laws("consumer", 0) >= 2);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_laws_hold_in_every_model() {
+    assert!(MODELS.iter().map(|model| assert_laws(model.name(), 1)).sum::<usize>() >= MODELS.len() / 2);
+}

@@ -1,0 +1,46 @@
+//! The user's faults that never occurred in a hunt, and the user's rules that took no effect.
+
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::custom::{Custom, Question};
+
+use super::plan::Change;
+use super::{Hunt, Outcome};
+use crate::check::effects::without_each_rule;
+
+/// A rule's effect is sought on these walks in each set of bounds, or in this many states of a violation's bounds.
+const WALKS: Walks = Walks { seed: 0, number: 20, steps: 60 };
+const STATES: u64 = 20_000;
+/// The number of random sets of bounds.
+const DRAWS: u64 = 200;
+
+impl Hunt<'_> {
+    /// One sentence per key.
+    pub(super) fn untested(&self, outcome: &Outcome) -> Vec<String> {
+        let rules =
+            without_each_rule(&self.given, &self.design, &|question| self.lab.registry.customize(question).ok());
+        let is_accepted = |key: &str| self.options.untested.iter().any(|name| name.eq_ignore_ascii_case(key));
+        let idle = rules.iter().filter(|(key, without)| !is_accepted(key) && !self.differs_from(without, outcome));
+        let idle = idle.map(|(key, _)| format!("The rule `{key}` took no effect in any search."));
+        outcome.coverage.absent_pins.iter().cloned().chain(idle).collect()
+    }
+
+    fn differs_from(&self, without: &Custom, outcome: &Outcome) -> bool {
+        let limits = Limits { states: Some(STATES), ..self.lab.limits.clone() };
+        let drawn = (0..DRAWS).map(|number| {
+            let (size, levels) = self.plan.draw(&mut Random::new(self.options.seed, number), None);
+            (self.plan.combine(size, &levels), Some(WALKS))
+        });
+        // The bounds of a fixed violation are the likeliest, and the search there ends at the effect.
+        let fixed = outcome.fixed.iter().map(|entry| (entry.bounds(), None));
+        let stored = self.stored.iter().map(|stored| (self.own_bounds(stored), None));
+        let differs = |(bounds, walks): (Change, Option<Walks>)| {
+            let (question, own) = self.within(bounds)?;
+            let other = Question { rules: without.changed_rules.clone(), ..question };
+            let own = own.subject.with_walks(String::new(), walks);
+            own.differs_from(self.lab.registry.customize(&other).ok()?.subject.as_ref(), &limits).ok()
+        };
+        fixed.chain(drawn).chain(stored).any(|one| differs(one) == Some(true))
+    }
+}
