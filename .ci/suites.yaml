@@ -128,6 +128,11 @@ models:
     needs: [programs]
     pages: [docs/ci.md]
     run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --settings --effort 1
+  comparisons:
+    guards: A hunt adds the flaw of each rejected design and withdrawn patch, credits each of our fixes, and blames no finding on them.
+    each: models
+    needs: [programs]
+    run: python3 .ci/checks/comparisons.py --model "$FENCEPOST_MODEL" {}
   release-hunts:
     guards: A hunt of an unchanged release finds no new cause.
     each: models

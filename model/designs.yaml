@@ -38,6 +38,7 @@ overview:
 
 kips:
   KIP-101:
+    achieves: stops followers from losing acknowledged records when they truncate
     promises:
       replication/high-watermark/lost-message:
         bounds: "{brokers} broker(s), {writes} record(s) and {epochs} election(s)"
@@ -49,6 +50,7 @@ kips:
       replication/lost-message: [high-watermark, kip-101]
       replication/power-failure-of-both: [high-watermark, kip-101]
   KIP-279:
+    achieves: stops logs from diverging after fast leader changes
     promises:
       "replication/kip-101/fast-fail-over:start.records=1":
         bounds: "{brokers} broker(s), {writes} new record(s) and {epochs} election(s)"
@@ -71,6 +73,7 @@ kips:
       replication/epoch-that-the-current-replica-lost: [future-replica-asks-once, fixed]
       replication/middle-of-a-batch: [batch-base-after-cut, fixed]
   KIP-320:
+    achieves: fences outdated followers, and lets consumers detect a truncation
     promises:
       replication/kip-279/zombie-follower:
         bounds: "{brokers} broker(s), {writes} record(s) and {epochs} election(s)"
@@ -99,6 +102,7 @@ kips:
       consumer/look-up-then-seek: [find-offsets, find-offsets-and-cache]
       consumer/stored-no-policy: [kip-320, seek-to-nearest]
   KIP-534:
+    achieves: keeps tombstones for delete.retention.ms, and then removes them
     promises:
       compaction/segment-mtime/late-first-round-reader:
         bounds: "a consumer, {offsets} record(s), {keys} key(s) and {clock} point(s) in time"
@@ -123,6 +127,7 @@ kips:
       compaction/frequent-rounds: [kafka-3.9, checkpoint-pair, checkpoint-list, record-header]
       compaction/altered-retention: [kafka-3.9, checkpoint-list, record-header]
   KIP-1251:
+    achieves: accepts the owner's commit although its member epoch has just risen
     promises:
       fencing/kafka-4.2/two-members-two-targets:
         bounds: "{members} member(s), {partitions} partition(s), {targets} new target(s) and {commits} commit(s) per member"
@@ -296,97 +301,6 @@ proposals:
   assignment-epoch:
     configuration: fencing/kafka-4.3/two-members-two-targets
     names: [AssignmentEpochs]
-
-labels:
-  aborted-records-indexed: the index covers every aborted record
-  aborted-records-removed: cleaning removes aborted records
-  acked-records-survive: some log has each acknowledged record
-  clean-keys-unique: a cleaned key has one record
-  cleaner-advances: every cleaning round advances
-  cleaner-below-lso: the cleaner stays below the stable offset
-  closed-segments-uploaded: every closed segment is uploaded
-  commits-survive-fail-over: commits survive a fail-over
-  committed-not-truncated: no committed record is truncated
-  committed-record-readable: every committed record is readable
-  committed-stays-committed: a consumed commit stays committed
-  committed-value-kept: the ISR has each key's latest value
-  consumed-record-kept: a consumed record is never replaced
-  consumer-sees-deletion: a timely consumer sees each deletion
-  crashed-client-removed: a crashed client is removed
-  delete-retention-honoured: no tombstone or marker goes too early
-  deleted-key-stays-deleted: a deleted key stays deleted
-  deleted-records-stay-deleted: deleted records stay deleted
-  deleted-stays-deleted: deleted records stay deleted
-  deletion-visible-full-time: a deletion is visible for the full time
-  electable-has-acked: electable replicas have the acked records
-  every-record-cleaned: every closed segment is cleaned
-  fenced-client-rejoins: a fenced client rejoins
-  fetch-returns-next-records: a fetch returns the next records
-  follower-log-is-prefix: a follower's log is a prefix
-  follower-reaches-end: a follower reaches the high watermark
-  followers-catch-up: every follower catches up
-  group-converges: the group converges
-  group-epochs-monotonic: epochs rise exactly when they should
-  held-partition-commit-accepted: a held partition's commit is accepted
-  idle-log-drops-tombstones: an idle log drops expired tombstones
-  index-entry-has-marker: each index entry has its marker
-  isr-becomes-full: every running replica joins the ISR
-  isr-has-committed: the ISR has every committed record
-  isr-logs-agree: in-sync logs agree on committed records
-  latest-offset-monotonic: the latest offset never falls
-  latest-value-kept: each key keeps its latest value
-  leader-elected: the partition gets a leader
-  leader-has-acked: the leader has every acknowledged record
-  leader-has-committed: the leader has every committed record
-  log-start-justified: the log start rises only as allowed
-  log-start-readable: a consumer can begin at the log start
-  logs-match-by-epoch: logs with the same epoch match
-  marker-outlives-data: a marker outlives its transaction's data
-  marker-removed: cleaning removes an expired marker
-  new-owner-sees-commits: a new owner sees earlier commits
-  no-acked-record-lost: the leader has every acknowledged record
-  no-commit-before-assignment: a commit before the assignment is fenced
-  no-controller-exception: the controller throws no exception
-  no-early-horizon: no delete horizon is set too early
-  no-false-out-of-range: only a real loss resets the position
-  no-false-truncation: every reported truncation is real
-  no-hanging-transaction: no ended transaction blocks consumers
-  no-old-epoch-zombie-commit: a former owner's old commit is rejected
-  no-phantom-transaction: no replica has a phantom transaction
-  no-record-skipped: the consumer skips no record
-  no-zombie-commit: a former owner's commit is rejected
-  no-zombie-read: the consumer reads from no old leader
-  old-segments-expire: the log start passes expired segments
-  one-commit-per-offset: an offset has one committed record
-  one-owner-per-partition: a partition has one owner
-  only-committed-records-served: only committed records are served
-  owner-can-commit: a live owner can commit
-  owner-commit-accepted: the owner's commit is accepted
-  producer-epoch-kept: a producer's epoch survives
-  producer-sequence-kept: a producer's sequence number survives
-  read-committed-isolated: read_committed sees exactly the commits
-  reassignment-ends-as-requested: a reassignment ends as requested
-  release-wait-ends: every wait for a partition ends
-  replicas-catch-up: every live replica catches up
-  replicas-have-same-epochs: the replicas know the same epochs
-  replicas-have-same-producers: the replicas know the open transaction
-  replicas-rejoin-isr: every replica rejoins the ISR
-  replicas-serve-same-values: the replicas serve the same values
-  requests-take-effect: every accepted request takes effect
-  response-has-committed-records: a fetch returns the committed records
-  response-lists-aborts: a fetch lists its aborted transactions
-  revocation-ends: every revocation ends
-  superseded-records-removed: cleaning removes what is superseded
-  tombstone-removed: cleaning removes an expired tombstone
-  truncation-ends: a follower's truncation ends
-  truncation-is-minimal: a truncation keeps the shared prefix
-  truncation-reported: the consumer reports a truncation
-  truncation-throws: a truncation throws with its offset
-  validated-position-exists: a validated position exists
-  validation-ends: the validation of a position ends
-  watermark-reaches-end: the high watermark reaches the log end
-  watermark-replicated: the ISR reaches the high watermark
-  watermark-within-log: the high watermark is within the log
 
 exported:
   # The example needs eligible leader replicas, which came after the fix.

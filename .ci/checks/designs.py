@@ -1,4 +1,4 @@
-"""The changes to a design that `recipe.py`, `hunts.py` and `starters.py` measure with, and their recorded results."""
+"""The changes to a design that the scripts about hunts and starters measure with, and their recorded results."""
 
 import argparse
 import json
@@ -39,7 +39,7 @@ class Design:
 
 
 def arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
-    """Adds the options that the three scripts share, and parses the command line."""
+    """Adds the options that those scripts share, and parses the command line."""
     parser.add_argument("models", nargs="*", help="default: all")
     parser.add_argument("--model", dest="program", default="target/release/fencepost-model")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
@@ -71,6 +71,8 @@ def report(program: str, command: Sequence[str], *, keeps_mutant: bool = False) 
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "report.json")
         full = [program, *command, "--threads=1", f"--json={file}"]
+        # The table needs no search of a baseline.
+        full += ["--format=table"] if command[0] == "check" else []
         run = subprocess.run(full, capture_output=True, text=True, env=environment, check=False)
         if run.returncode not in (0, 1, 2) or not file.exists():
             sys.exit(f"{' '.join(full)} exited with {run.returncode}:\n{run.stdout[:1000]}{run.stderr}")

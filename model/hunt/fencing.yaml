@@ -14,6 +14,8 @@ probes:
 - give_ups=1:statics=a:leaves=1:restarts=1
 - members=1:statics=a:leaves=1:restarts=1:commits=1:fetches=1:answers=true
 - members=1:transactions=1:commits=2:fetches=1:answers=true
+compared:
+- alone-with-smaller-subscription
 sized_by: [members]
 faults:
   more targets: [targets=3]

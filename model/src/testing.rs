@@ -6,15 +6,15 @@ pub use crate::matrix::{Matrix, Row};
 pub use crate::record::main as record;
 
 pub mod check {
-    use fencepost_core::registry::{Entry, Registry};
+    use fencepost_core::registry::Registry;
 
-    pub use crate::check::plan::{Item, execute};
     pub use crate::check::progress::Watcher;
+    pub use crate::check::schedule::{Item, execute};
     pub use crate::check::verdict::{Answer, Report};
     pub use crate::check::{CheckError, Options};
-    use crate::check::{against, plan::Method, progress::Nothing};
+    use crate::check::{Checker, plan::Plan, progress::Nothing, schedule::Engine};
     use crate::matrix::Matrix;
-    use crate::render::check::table;
+    use crate::render::check::summary::Summary;
 
     /// The result of a check, without times and memory figures, so that it is the same in every run.
     #[derive(Debug)]
@@ -25,14 +25,24 @@ pub mod check {
         pub table: String,
     }
 
-    pub fn check(registry: &Registry, options: &Options) -> Result<Checked, CheckError> {
-        let matrix = |entry: &Entry| Matrix::read(&options.matrix, entry.name);
-        let mut outcome = against(registry, options, Method::default(), &[], &Nothing, &matrix)?;
+    pub fn check(registry: &Registry, globs: &[String], options: &Options) -> Result<Checked, CheckError> {
+        let mut plan = Plan::default();
+        plan.add_rows(globs, options.all, registry)?;
+        plan.jobs.iter_mut().for_each(|job| job.explained = 0);
+        let checker = Checker {
+            registry,
+            options,
+            engine: Engine::Auto,
+            matrix_of: &|entry| Matrix::read(&options.matrix, entry.name),
+            watcher: &|_| Box::new(Nothing),
+            explains: usize::MAX,
+        };
+        let mut outcome = checker.run(plan)?;
         (outcome.report.seconds, outcome.report.peak_memory_bytes) = (0.0, 0);
         for verdict in &mut outcome.report.verdicts {
             (verdict.seconds, verdict.memory_bytes) = (0.0, 0);
         }
-        let table = anstream::adapter::strip_str(&table::of_outcome(&outcome, "fencepost-model")).to_string();
+        let table = anstream::adapter::strip_str(&Summary::new(&outcome, false, false).table()).to_string();
         Ok(Checked { exit_code: outcome.conclusion().exit_code(), table, report: outcome.report })
     }
 }

@@ -4,9 +4,9 @@ inputs:
   questions:
     description: Question files, or folders of them, separated by white space. Quotes group words, and nothing is expanded.
   hunt-effort:
-    description: Set this to also hunt each distinct design among the questions, for about this many CPU-seconds. A second hunt, with half that effort, adds the events that are otherwise off. Only a new cause fails the job.
+    description: Set this to also hunt each distinct design among the questions, for about this many CPU-seconds. A second hunt, with half that effort, adds the events that are otherwise off. The summary says what each design fixes and adds. Only a violation that it adds, or that has no known cause, fails the job.
   hunts:
-    description: The arguments of one hunt per line, such as `replication/fixed --effort 20`. Only a new cause fails the job, which includes a known one that your rules add.
+    description: The arguments of one hunt per line, such as `replication/fixed --effort 20`. Only a violation that your change adds, or that has no known cause, fails the job.
   out:
     description: The folder for the reports, the question files that the hunts save, and the gallery.
     default: fencepost-results

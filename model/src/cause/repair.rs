@@ -158,10 +158,9 @@ impl Repair {
         matches!(self, Self::Rule { key, .. } if is_part_of(rule, key))
     }
 
-    /// A sentence that starts with a space if the change does harm of its own, and otherwise nothing.
-    pub(crate) fn warning(&self) -> String {
-        let harm = if let Self::Rule { key, value, .. } = self { harm_of(key, value) } else { None };
-        harm.map(|harm| format!(" But {harm}.")).unwrap_or_default()
+    /// The worse bug that the change adds, if it is no safe fix. It then only serves to recognise a cause.
+    pub(crate) fn harm(&self) -> Option<&'static str> {
+        if let Self::Rule { key, value, .. } = self { harm_of(key, value) } else { None }
     }
 
     pub(crate) fn changes(&self, rule: &str) -> bool {

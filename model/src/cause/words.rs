@@ -53,6 +53,13 @@ impl Diagnosis {
         Some(self.known()?.name(self.property))
     }
 
+    /// The name under which users know the cause.
+    pub(crate) fn label(&self) -> Option<String> {
+        let known = self.known()?;
+        let report = || Some(known.limit()?.report.as_ref()?.name.clone());
+        known.reported_finding().map(|one| one.name.to_owned()).or_else(report).or_else(|| self.known_name())
+    }
+
     /// The name after `fails because`. Returns `None` if a file has no name for the cause, or must not blame its release.
     pub(crate) fn name_in_file(&self) -> Option<String> {
         let bug = self.kafka_bug().filter(|bug| !bug.is_withdrawn()).map(|bug| bug.id.clone());

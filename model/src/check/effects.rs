@@ -1,16 +1,15 @@
 //! A question passes only if each fault that the user switched on has occurred, and each of the user's rules took effect.
 
-use std::sync::Arc;
-
 use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question};
 use indexmap::IndexSet;
 
-use super::outcome::Outcome;
+use super::judge::Remark;
+use super::outcome::Run;
 use super::own::OwnCheck;
-use super::verdict::Answer;
+use crate::story::Storyline;
 
 /// The limit of the search for a rule's effect without `--state-limit`. It has no symbolic form.
 const MOST_STATES: u64 = 20_000_000;
@@ -18,71 +17,66 @@ const MOST_STATES: u64 = 20_000_000;
 const UNLIMITED_WALKS: Walks = Walks { seed: 0, number: 5000, steps: 30 };
 
 impl OwnCheck {
-    /// If the question would pass, marks it as untested for each key that had no effect, and that it does not list as such.
-    pub(crate) fn require_effects(&self, outcome: &mut Outcome, registry: &Registry, limits: &Limits) {
-        let Some(at) = outcome.runs.iter().position(|run| Arc::ptr_eq(&run.subject, &self.custom.subject)) else {
-            return;
+    /// One remark for each key that had no effect, unless the question lists it as untested.
+    pub(super) fn missing_effects(&self, run: &Run, registry: &Registry, limits: &Limits) -> Vec<Remark> {
+        let (Some(rest), untested) = (&run.unviolated, &self.expected.untested) else { return Vec::new() };
+        let keys = self
+            .custom
+            .bounds
+            .iter()
+            .filter(|key| self.changes(&key.name) && !untested.iter().any(|name| key.is_named(name)));
+        let faults = keys.flat_map(|key| {
+            let absent = rest.absent_faults(&|other| other == key.name).into_iter();
+            absent.map(|sentence| Remark::Untested(Some(key.name.clone()), sentence))
+        });
+        let in_bounds = |question: &Question| {
+            self.story.as_ref().map_or_else(|| question.clone(), |story| story.in_bounds(question))
         };
-        let passes = outcome.unexpected(&outcome.runs[at]).next().is_none();
-        let run = &mut outcome.runs[at];
-        let Some(rest) = run.unviolated.as_ref().filter(|_| passes && run.missing_evidence.is_none()) else { return };
-        let (mut keys, mut sentences) = (Vec::new(), Vec::new());
-        for key in self.custom.bounds.iter().filter(|key| self.changes(&key.name)) {
-            let absent = rest.absent_faults(&|other| other == key.name);
-            if !absent.is_empty() && !self.expected.untested.iter().any(|name| key.is_named(name)) {
-                keys.push(key.name.clone());
-                sentences.extend(absent);
-            }
-        }
-        run.warnings.retain(|warning| !sentences.contains(warning));
-        for (key, baseline) in self.baselines(registry) {
-            match self.differs_from(&baseline, limits) {
-                Ok(true) => {}
-                Ok(false) => {
-                    sentences.push(format!("The rule `{key}` took no effect in any state of the run."));
-                    keys.push(key);
-                }
-                Err(cut) => {
-                    let summary = &mut outcome.report.verdicts[run.verdicts.start];
-                    (outcome.report.cut, summary.found, summary.as_expected) = (true, Answer::Cut(cut), false);
-                    summary
-                        .differences
-                        .push(format!("the search for an effect of the rule `{key}` was cut short ({cut})"));
-                }
-            }
-        }
-        if !keys.is_empty() {
-            let what = if self.story.is_some() { "the steps" } else { "the bounds" };
-            let (sentences, list) = (sentences.join(" "), [&self.expected.untested[..], &keys].concat().join(", "));
-            run.missing_evidence = Some(format!(
-                "{sentences} Change {what}, or accept that in a question file with `expect: {{untested: [{list}]}}`."
-            ));
-            run.idle_keys = keys;
-        }
+        let mut rules =
+            without_each_rule(&self.given, &self.custom, &|question| registry.customize(&in_bounds(question)).ok());
+        rules.retain(|(key, _)| !untested.iter().any(|name| name.eq_ignore_ascii_case(key)));
+        let rules = rules
+            .iter()
+            .filter_map(|(key, without)| idle_rule(key, [&self.custom, without], self.story.as_ref(), limits));
+        faults.chain(rules).collect()
     }
 
-    /// Each rule that must take effect, with the question that lacks it.
-    fn baselines(&self, registry: &Registry) -> Vec<(String, Custom)> {
-        let build = |question: &Question| {
-            registry
-                .customize(&self.story.as_ref().map_or_else(|| question.clone(), |story| story.in_bounds(question)))
-                .ok()
-        };
-        let mut all = without_each_rule(&self.given, &self.custom, &build);
-        all.retain(|(key, _)| !self.expected.untested.iter().any(|name| name.eq_ignore_ascii_case(key)));
-        all
+    pub(super) fn advice_on(&self, idle_keys: &[String]) -> String {
+        let what = if self.story.is_some() { "the steps" } else { "the bounds" };
+        let keys: IndexSet<_> = self.expected.untested.iter().chain(idle_keys).map(String::as_str).collect();
+        format!(
+            "Change {what}, or accept that in a question file with `expect: {{untested: [{}]}}`.",
+            Vec::from_iter(keys).join(", ")
+        )
     }
+}
 
-    fn differs_from(&self, baseline: &Custom, limits: &Limits) -> Result<bool, Cut> {
-        let (subject, baseline) = (self.custom.subject.as_ref(), baseline.subject.as_ref());
-        match &self.story {
-            Some(story) => story.differs(subject, baseline, limits),
-            None if subject.state_space().is_some_and(|space| space.is_unlimited()) => {
-                let sample = subject.with_walks(subject.name().to_owned(), Some(UNLIMITED_WALKS));
-                sample.differs_from(baseline, limits)?.then_some(true).ok_or(Cut::States)
-            }
-            None => subject
-                .differs_from(baseline, &Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() }),
+/// A remark unless some state that `with` reaches has other successors in `without`, which lacks the rule `key`.
+pub(super) fn idle_rule(
+    key: &str,
+    [with, without]: [&Custom; 2],
+    story: Option<&Storyline>,
+    limits: &Limits,
+) -> Option<Remark> {
+    let (subject, baseline) = (with.subject.as_ref(), without.subject.as_ref());
+    let differs = match story {
+        Some(story) => story.differs(subject, baseline, limits),
+        None if subject.state_space().is_some_and(|space| space.is_unlimited()) => {
+            let sample = subject.with_walks(subject.name().to_owned(), Some(UNLIMITED_WALKS));
+            sample.differs_from(baseline, limits).and_then(|differs| differs.then_some(true).ok_or(Cut::States))
+        }
+        None => {
+            subject.differs_from(baseline, &Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() })
+        }
+    };
+    match differs {
+        Ok(true) => None,
+        Ok(false) => Some(Remark::Untested(
+            Some(key.to_owned()),
+            format!("The rule `{key}` took no effect in any state of the run."),
+        )),
+        Err(cut) => {
+            Some(Remark::Cut(cut, format!("the search for an effect of the rule `{key}` was cut short ({cut})")))
         }
     }
 }

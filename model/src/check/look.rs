@@ -7,7 +7,7 @@ use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::runs::Shortest;
 
 use super::Options;
-use super::plan::Results;
+use super::schedule::Results;
 
 /// The states of a short search. They take about 0.1 seconds in the replication model.
 pub(super) const LOOK_STATES: u64 = 100_000;

@@ -1,13 +1,18 @@
-//! The `check` command: runs configurations and compares their results with the matrix of expected results.
+//! The `check` command. It runs a plan's searches, names their causes, and then decides each verdict once.
 //!
 //! | module | subject |
 //! |---|---|
-//! | [`plan`] | schedules the searches on this process's threads |
+//! | [`plan`] | the searches of a check, and what each must show |
+//! | [`schedule`] | runs the searches on this process's threads |
 //! | `look` | the short search that precedes the long ones |
 //! | `rows` | what a KIP's table needs from a search |
 //! | `memory` | returns a finished search's memory |
 //! | [`spread`] | runs each search across several workers |
-//! | [`verdict`] | compares the results with the matrix |
+//! | `confirmation` | whether the runs have shown a named bug |
+//! | `judge` | decides each run's verdict |
+//! | [`verdict`] | the lines of the report, and the comparison with the matrix |
+//! | [`outcome`] | the judged runs |
+//! | [`counterexample`] | a violation in short |
 //! | `causes` | the causes that a question file expects |
 //! | `story` | the check of a question file with `steps` |
 //! | `effects` | the user's faults and rules that a pass must have tested |
@@ -17,10 +22,13 @@
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
+mod confirmation;
 pub(crate) mod counterexample;
 pub(crate) mod effects;
 pub(crate) mod elsewhere;
 pub(crate) mod idle_bounds;
+mod judge;
+pub(crate) mod length;
 mod look;
 mod memory;
 pub(crate) mod outcome;
@@ -28,32 +36,33 @@ pub(crate) mod own;
 pub(crate) mod plan;
 pub(crate) mod progress;
 pub(crate) mod rows;
+pub(crate) mod schedule;
 pub(crate) mod scope;
 pub(crate) mod spread;
 pub(crate) mod story;
 pub(crate) mod verdict;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
 use fencepost_core::engine::distributed::team::TeamError;
-use fencepost_core::engine::limits::{Cut, Limits, peak_bytes};
-use fencepost_core::engine::protocol::Tier;
-use fencepost_core::engine::runs::Shortest;
-use fencepost_core::registry::{Entry, Registry, Subject, UnknownName, matches};
+use fencepost_core::engine::limits::{Limits, peak_bytes};
+use fencepost_core::registry::{Entry, Registry, Subject, UnknownName};
 
 use crate::matrix::{Matrix, MatrixError, Row};
 
+use confirmation::Confirmations;
+use judge::Judge;
 use outcome::{Outcome, Run};
-use own::OwnCheck;
-use plan::{Decider, Item, Method, Results, execute, execute_with};
+use plan::{Expects, FEW, Job, Plan};
 use progress::Watcher;
-use scope::Unviolated;
+use rows::Columns;
+use schedule::{Decider, Engine, Item, Method, Results, UNKNOWN_SIZE, execute, execute_with};
 use spread::Spread;
 use story::Telling;
-use verdict::{Dead, Report, judge};
+use verdict::{Dead, Place, Report};
 
 /// The default check collects coverage labels from this many states per configuration.
 pub(crate) const SMOKE_LABEL_STATES: usize = 20_000;
@@ -63,8 +72,6 @@ pub(crate) const FULL_LABEL_STATES: usize = 1_000_000;
 /// The options of a check.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// Globs that select the configurations. An empty list selects all.
-    pub globs: Vec<String>,
     /// True to include the large configurations.
     pub all: bool,
     /// The number of search threads.
@@ -102,235 +109,158 @@ pub enum CheckError {
     Team(#[from] TeamError),
 }
 
-/// Checks the configurations that `options` selects against the results in `matrix_of`. `own` lists user-defined
-/// configurations. If there are any and no globs, only those run, and the matrix is not read.
-pub(crate) fn against(
-    registry: &Registry,
-    options: &Options,
-    method: Method<'_>,
-    own: &[OwnCheck],
-    watcher: &dyn Watcher,
-    matrix_of: &dyn Fn(&Entry) -> Result<Matrix, MatrixError>,
-) -> Result<Outcome, CheckError> {
-    let start = Instant::now();
-    let unfiltered = options.globs.is_empty() && own.is_empty();
-    let (known, none) = (registry, Registry::default());
-    let registry = if options.globs.is_empty() && !own.is_empty() { &none } else { registry };
-    if options.bless && !unfiltered {
-        return Err(CheckError::BlessFiltered);
-    }
-    let matrices = matrices(registry, matrix_of)?;
-    if options.bless {
-        registry.protocols.iter().try_for_each(|entry| Matrix::prepare_write(&options.matrix, entry.name))?;
-    }
-    let (chosen, not_run) = choose(registry, options)?;
-    let mut items = Vec::new();
-    for (entry, matrix) in registry.protocols.iter().zip(&matrices) {
-        for subject in &entry.subjects {
-            if chosen.contains(subject.name()) {
-                let row = if options.bless { None } else { matrix.row(subject.name()).cloned() };
-                // The stored state count estimates the run time, even if the matrix is about to be rewritten.
-                let weight = matrix.row(subject.name()).map_or(0, |row| row.unique);
-                items.push(Item { subject: Arc::clone(subject), protocol: entry.name, row, weight });
+/// How a plan runs.
+pub(crate) struct Checker<'a> {
+    pub(crate) registry: &'a Registry,
+    pub(crate) options: &'a Options,
+    pub(crate) engine: Engine,
+    pub(crate) matrix_of: &'a dyn Fn(&Entry) -> Result<Matrix, MatrixError>,
+    /// Gives the watcher of these searches. It is dropped when they have ended.
+    pub(crate) watcher: &'a dyn Fn(&[Job]) -> Box<dyn Watcher>,
+    /// The most failures whose counterexamples a report tells. Each takes further experiments.
+    pub(crate) explains: usize,
+}
+
+impl Checker<'_> {
+    pub(crate) fn run(&self, plan: Plan) -> Result<Outcome, CheckError> {
+        let (start, Self { registry, options, .. }) = (Instant::now(), self);
+        if options.bless && !plan.is_whole {
+            return Err(CheckError::BlessFiltered);
+        }
+        // Only a check of some rows reads the matrix.
+        let entries = registry.protocols.iter().filter(|_| plan.jobs.iter().any(|job| job.expects == Expects::Matrix));
+        let mut matrices = Vec::new();
+        for entry in entries {
+            let names = entry.subjects.iter().map(|one| one.name());
+            matrices.push((entry, (self.matrix_of)(entry)?.with_later_rows(entry.model(), names)));
+            options.bless.then(|| Matrix::prepare_write(&options.matrix, entry.name)).transpose()?;
+        }
+        // Only the local search collects labels, so a distributed check cannot report unreached ones.
+        let whole = plan.is_whole && options.spread.is_none();
+        let (judged, others) = plan.jobs.split_at(plan.jobs.partition_point(Job::is_judged));
+        let (mut runs, mut places) = self.search(judged, &matrices, whole, plan.is_brief.then(|| plan.columns()))?;
+        let is_cut = |runs: &[Run]| runs.iter().any(|run| run.results.cut().is_some());
+        let mut confirmations = Confirmations::of(&plan.comparisons, &runs, registry, &options.limits);
+        if confirmations.needs_all_states && !is_cut(&runs) {
+            (runs, places) = self.search(judged, &matrices, whole, None)?;
+            confirmations = Confirmations::of(&plan.comparisons, &runs, registry, &options.limits);
+        }
+        let mut report = Report { places, blessing: options.bless, ..Report::default() };
+        if !options.bless {
+            report.stale = stale(&matrices);
+        }
+        for (entry, matrix) in matrices.iter().filter(|_| whole && !is_cut(&runs)) {
+            let of_protocol = runs.iter().filter(|run| run.job.protocol == entry.name);
+            let dead = Dead::judge(entry, matrix, of_protocol, options).into_iter();
+            report.dead.extend(dead.filter(|dead| !(options.bless && dead.blessable)));
+        }
+        if options.bless {
+            report.blessed = bless(&matrices, &runs, options)?;
+        }
+        // The other columns are as large as the searches that a limit has ended, or that needed several machines.
+        let has_hosts = options.spread.as_ref().is_some_and(|spread| spread.team.hosts.len() > 1);
+        if !others.is_empty() && !is_cut(&runs) && !has_hosts {
+            runs.extend(self.search(others, &[], false, None)?.0);
+        }
+        let judge = Judge { registry, options, runs: &runs, remarks: &confirmations.remarks };
+        let judgements: Vec<_> = runs.iter().map(|run| judge.judge(run)).collect();
+        let mut failures = 0;
+        for (run, judgement) in runs.iter_mut().zip(judgements) {
+            run.judged = judgement;
+            if run.passes() && run.job.is_judged() {
+                run.telling.iter_mut().for_each(|telling| telling.vary(registry, &options.limits));
+            } else if failures < self.explains && run.job.is_judged() && (failures < FEW || run.job.is_named) {
+                failures += 1;
+                run.explain(registry);
             }
         }
-    }
-    items.extend(own.iter().filter(|check| check.story.is_none()).map(OwnCheck::item));
-    // Only the local search collects labels, so a distributed check cannot report unreached ones.
-    let whole = unfiltered && options.spread.is_none();
-    let short = look::options(options).filter(|_| !items.is_empty() || own.len() > 1);
-    let looks: Vec<_> = own.iter().map(|check| story::execute(check, short.as_ref()?)).collect();
-    let ((mut results, mut deciders), places) = match &options.spread {
-        Some(spread) => {
-            // Random walks cannot be split across workers, so each process takes them itself afterwards.
-            items.sort_by_key(|item| item.subject.walks().is_some());
-            let (exhaustive, sampled) = items.split_at(items.partition_point(|item| item.subject.walks().is_none()));
-            let (mut results, places) = spread::execute(exhaustive, options, spread, watcher)?;
-            results.extend(execute(sampled, options, false, &progress::Nothing));
-            let deciders = exhaustive.iter().map(|_| Decider::Workers).chain(sampled.iter().map(|_| Decider::Walks));
-            ((results, deciders.collect()), places)
+        for run in runs.iter().filter(|run| run.job.is_judged()) {
+            report.add(run, options.spread.as_ref());
         }
-        None => (execute_with(method, &items, options, whole, watcher), Vec::new()),
-    };
-    for ((item, results), decider) in items.iter_mut().zip(&results).zip(&deciders) {
-        if let (Some(row), Some(counted)) = (&mut item.row, &results.counted) {
-            decider.adapt(row, item.subject.as_ref(), counted);
+        (report.seconds, report.peak_memory_bytes) = (start.elapsed().as_secs_f64(), peak_bytes().unwrap_or(0));
+        Ok(Outcome { plan, report, runs, confirmed: confirmations.confirmed })
+    }
+
+    /// Searches the jobs, and names the causes of their violations. With `columns`, only the rows of those are wanted.
+    fn search(
+        &self,
+        jobs: &[Job],
+        matrices: &[(&Entry, Matrix)],
+        whole: bool,
+        columns: Option<Columns>,
+    ) -> Result<(Vec<Run>, Vec<Place>), CheckError> {
+        let (options, watcher) = (self.options, (self.watcher)(jobs));
+        let item = |job: &Job| {
+            let matrix =
+                matrices.iter().find(|(entry, _)| entry.name == job.protocol && job.expects == Expects::Matrix);
+            let row = matrix.and_then(|(_, matrix)| matrix.row(job.subject.name()));
+            // The stored state count estimates the run time, even if the matrix is about to be rewritten.
+            let weight = matrix.map_or(UNKNOWN_SIZE, |_| row.map_or(0, |row| row.unique));
+            Item {
+                subject: Arc::clone(&job.subject),
+                protocol: job.protocol,
+                row: row.filter(|_| !options.bless).cloned(),
+                weight,
+            }
+        };
+        let (stories, mut jobs): (Vec<_>, Vec<_>) =
+            jobs.iter().partition(|job| job.own.iter().any(|own| own.story.is_some()));
+        // Random walks cannot be split across workers, so each process takes them itself afterwards.
+        jobs.sort_by_key(|job| options.spread.is_some() && job.subject.walks().is_some());
+        let items: Vec<_> = jobs.iter().map(|job| item(job)).collect();
+        let short = look::options(options).filter(|_| jobs.len() + stories.len() > 1);
+        let looks: Vec<_> = stories.iter().map(|job| Some(story::execute(job, &item(job), short.as_ref()?))).collect();
+        let method = Method { engine: self.engine, columns: columns.as_ref() };
+        let ((results, deciders), places) = match &options.spread {
+            Some(spread) => {
+                let (exhaustive, sampled) =
+                    items.split_at(items.partition_point(|item| item.subject.walks().is_none()));
+                let (mut results, places) = spread::execute(exhaustive, options, spread, watcher.as_ref())?;
+                results.extend(execute(sampled, options, false, &progress::Nothing));
+                let deciders =
+                    exhaustive.iter().map(|_| Decider::Workers).chain(sampled.iter().map(|_| Decider::Walks));
+                ((results, deciders.collect()), places)
+            }
+            None => (execute_with(method, &items, options, whole, watcher.as_ref()), Vec::new()),
+        };
+        let mut runs = Vec::new();
+        for ((job, item), (results, decider)) in jobs.into_iter().zip(items).zip(results.into_iter().zip(deciders)) {
+            let has_ended = method.rows_of(&item).is_some_and(|rows| rows.have_failed(results.failed()));
+            runs.push(Run::new(job, item.row, (results, decider, None), has_ended, &options.limits));
         }
-    }
-    let mut tellings = BTreeMap::new();
-    for (item, result, telling) in own.iter().zip(looks).filter_map(|(check, look)| told(check, look, options)) {
-        tellings.insert(items.len(), telling);
-        items.push(item);
-        results.push(result);
-        deciders.push(Decider::Story);
-    }
-    let mut report = judge(&items, &results);
-    if let Some(spread) = &options.spread {
-        let counts = results.iter().filter_map(|results| Some(results.counted.as_ref()?.progress.unique));
-        report.expected_collisions = counts.map(|unique| spread.width.expected_collisions(unique)).sum();
-        report.places = places;
-    } else {
-        // The symbolic searches compare whole states.
-        let hashed = results
-            .iter()
-            .zip(&deciders)
-            .filter(|(_, by)| !matches!(by, Decider::Symbolic { .. } | Decider::Lean { .. }));
-        let counts = hashed.filter_map(|(results, _)| Some(results.counted.as_ref()?.progress.unique));
-        report.expected_collisions = counts.map(verdict::expected_collisions).fold(0.0, |sum, one| sum + one);
-    }
-    report.cut |= results.iter().any(|result| result.cut().is_some());
-    report.stale = stale(registry, &matrices);
-    if whole && !report.cut {
-        for (entry, matrix) in registry.protocols.iter().zip(&matrices) {
-            let of_protocol = || items.iter().zip(&results).filter(|(item, _)| item.protocol == entry.name);
-            report.dead.extend(Dead::judge(entry, matrix, of_protocol(), options));
+        for (job, look) in stories.into_iter().zip(looks) {
+            let (results, telling) = told(job, &item(job), look, options);
+            runs.push(Run::new(job, None, (results, Decider::Story, Some(telling)), false, &options.limits));
         }
-    }
-    report.seconds = start.elapsed().as_secs_f64();
-    report.peak_memory_bytes = peak_bytes().unwrap_or(0);
-    if options.bless {
-        bless(registry, &matrices, &items, &results, &mut report, options)?;
-    }
-    let mut runs = Vec::<Run>::new();
-    for ((item, results), decider) in items.iter().zip(&results).zip(deciders) {
-        let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
-        let named = items.len() == 1 || options.globs.iter().any(|glob| glob == item.subject.name());
-        let first = runs.last().map_or(0, |run| run.verdicts.end);
-        let panicked = results.cut() == Some(Cut::Panicked);
-        let failed_assertion = panicked.then(|| item.subject.failed_assertion(&options.limits)).flatten();
-        let search = (item, results, decider, tellings.remove(&runs.len()));
-        let mut run = Run { failed_assertion, ..run_of(search, own, named, first, known, &mut report) };
-        if method.rows_of(item).is_some_and(|rows| results.cut().is_none() && rows.have_failed(results.failed())) {
-            run.end_at_rows();
+        // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
+        drop(watcher);
+        let mut unnamed = 0;
+        for run in runs.iter_mut().filter(|_| !options.bless) {
+            let differing = run.differing_from_row();
+            unnamed += usize::from(differing != 0);
+            run.name_causes(run.job.explained | if unnamed <= FEW { differing } else { 0 }, self.registry);
         }
-        let passes =
-            run.missing_evidence.is_none() && report.verdicts[run.verdicts.clone()].iter().all(|one| one.as_expected);
-        run.telling.iter_mut().filter(|_| passes).for_each(|telling| telling.vary(known, &options.limits));
-        runs.push(run);
+        Ok((runs, places))
     }
-    Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
 }
 
-/// The results of a story, which `look` already has unless it was too short. `None` for any other question.
-fn told(
-    check: &OwnCheck,
-    look: Option<(Item, Results, Telling)>,
-    options: &Options,
-) -> Option<(Item, Results, Telling)> {
-    let Some((item, short, telling)) = look else { return story::execute(check, options) };
+/// The results of a story, which `look` already has unless it was too short.
+fn told(job: &Job, item: &Item, look: Option<(Results, Telling)>, options: &Options) -> (Results, Telling) {
+    let Some((short, telling)) = look else { return story::execute(job, item, options) };
     // A second search decides whether a step is impossible, and the short limit may have ended that one.
     if !short.is_open() && telling.impossible.is_none() {
-        return Some((item, short, telling));
+        return (short, telling);
     }
-    let (item, mut results, telling) = story::execute(check, options)?;
+    let (mut results, telling) = story::execute(job, item, options);
     results.add_look(short);
-    Some((item, results, telling))
-}
-
-fn matrices(
-    registry: &Registry,
-    matrix_of: &dyn Fn(&Entry) -> Result<Matrix, MatrixError>,
-) -> Result<Vec<Matrix>, MatrixError> {
-    let complete = |entry: &Entry| {
-        Ok(matrix_of(entry)?.with_later_rows(entry.model(), entry.subjects.iter().map(|one| one.name())))
-    };
-    registry.protocols.iter().map(complete).collect()
-}
-
-/// Describes a configuration whose verdicts start at the index `first`, and compares them with the user's expectations.
-fn run_of(
-    (item, results, decider, telling): (&Item, &Results, Decider, Option<Telling>),
-    own: Option<&OwnCheck>,
-    named: bool,
-    first: usize,
-    registry: &Registry,
-    report: &mut Report,
-) -> Run {
-    let counted = results.counted.as_ref().expect("every configuration is counted");
-    let (verdicts, named) = (first..first + 1 + results.shortest.len(), named || own.is_some());
-    let mut unviolated = Unviolated::of(item.subject.as_ref(), counted);
-    if let (Some(rest), Decider::Lean { unchecked }) = (&mut unviolated, decider) {
-        rest.skip(item.subject.as_ref(), unchecked & !counted.failed);
-        report.verdicts[first].statement = rest.caveat();
-    }
-    let mut warnings = Vec::new();
-    if named && let Some(rest) = &unviolated {
-        // A story can be about work that is refused. If it tests nothing, it lacks evidence.
-        warnings.extend(rest.missing_work().filter(|_| telling.is_none()));
-        warnings.extend(rest.absent_faults(&|key| own.is_none_or(|own| own.story.is_none() || own.changes(key))));
-    }
-    if let Some(own) = own {
-        warnings.extend_from_slice(&own.custom.warnings);
-        own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]);
-        if let Some(telling) = &telling {
-            telling.judge(&own.expected, counted.cut.is_some(), &mut report.verdicts[verdicts.clone()]);
-            warnings.extend_from_slice(&telling.warnings);
-        }
-    }
-    // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
-    let open_levels = if decider == Decider::Workers { 2 } else { 0 };
-    let by_levels = counted.cut.is_some() && !matches!(decider, Decider::Stateright | Decider::Walks);
-    let is_sampled = |found: &Shortest| found.path.is_some() && found.cut.is_some() && decider != Decider::Walks;
-    let sampled = results.shortest.iter().filter(|(_, found)| is_sampled(found));
-    let notes = own.into_iter().flat_map(|own| own.custom.notes.clone());
-    Run {
-        sampled: sampled.map(|(property, _)| item.subject.properties()[*property].id).collect(),
-        subject: Arc::clone(&item.subject),
-        protocol: item.protocol,
-        decider,
-        verdicts,
-        unviolated,
-        complete_depth: if by_levels { counted.progress.depth.checked_sub(1 + open_levels) } else { None },
-        ended_at_rows: false,
-        own: own.is_some(),
-        bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
-        file: own.and_then(|own| own.file.clone()),
-        asked: own.and_then(|own| own.asked.clone()),
-        design: own.map(|own| own.design.clone()),
-        note: own.and_then(|own| own.note.clone()),
-        assumed: notes.chain(telling.as_ref().and_then(Telling::unknown_bugs)).collect(),
-        file_arguments: own.map(|own| own.arguments.clone()).filter(|arguments| !arguments.is_empty()),
-        missing_evidence: own
-            .filter(|_| {
-                telling
-                    .as_ref()
-                    .is_none_or(|one| one.impossible.is_none() && one.limit.is_none() && one.stall.is_none())
-            })
-            .and_then(|own| own.missing_evidence(results, registry)),
-        idle_keys: Vec::new(),
-        telling,
-        named,
-        resolved: None,
-        failed_assertion: None,
-        warnings,
-        causes: BTreeMap::new(),
-        refused_causes: Vec::new(),
-    }
-}
-
-/// Splits the matching configurations into those to run and the large ones that need `--all`.
-fn choose(registry: &Registry, options: &Options) -> Result<(BTreeSet<String>, Vec<String>), CheckError> {
-    let (mut chosen, mut not_run) = (BTreeSet::new(), Vec::new());
-    for subject in registry.select(&options.globs)? {
-        let name = subject.name().to_owned();
-        // A configuration given by its full name runs even without `--all`.
-        if options.all || subject.tier() == Tier::Smoke || options.globs.contains(&name) {
-            chosen.insert(name);
-        } else {
-            not_run.push(name);
-        }
-    }
-    match options.globs.iter().find(|glob| !chosen.iter().any(|name| matches(glob, name))) {
-        Some(glob) => Err(CheckError::OnlyFull(glob.clone())),
-        None => Ok((chosen, not_run)),
-    }
+    (results, telling)
 }
 
 /// Lists the stale parts of the matrix: duplicate rows, rows without a configuration, configurations without a row, and
 /// unknown properties.
-fn stale(registry: &Registry, matrices: &[Matrix]) -> Vec<String> {
+fn stale(matrices: &[(&Entry, Matrix)]) -> Vec<String> {
     let mut stale = Vec::new();
-    for (entry, matrix) in registry.protocols.iter().zip(matrices) {
+    for (entry, matrix) in matrices {
         let mut rows = BTreeSet::new();
         for row in &matrix.rows {
             if !rows.insert(row.configuration.as_str()) {
@@ -356,44 +286,30 @@ fn stale(registry: &Registry, matrices: &[Matrix]) -> Vec<String> {
     stale
 }
 
-fn bless(
-    registry: &Registry,
-    matrices: &[Matrix],
-    items: &[Item],
-    results: &[Results],
-    report: &mut Report,
-    options: &Options,
-) -> Result<(), CheckError> {
-    if report.cut {
+/// Records the results as the expected ones. Returns the files that have changed.
+fn bless(matrices: &[(&Entry, Matrix)], runs: &[Run], options: &Options) -> Result<Vec<String>, CheckError> {
+    if runs.iter().any(|run| run.results.cut().is_some()) {
         return Err(CheckError::BlessRefused("a run was cut short".to_owned()));
     }
-    if let Some(verdict) = report.verdicts.iter().find(|verdict| verdict.ignored.is_some()) {
-        return Err(CheckError::BlessRefused(format!("a handler of {} ignores an event", verdict.configuration)));
+    if let Some(run) = runs.iter().find(|run| run.counted().ignored.is_some()) {
+        return Err(CheckError::BlessRefused(format!("a handler of {} ignores an event", run.subject.name())));
     }
-    for (entry, old) in registry.protocols.iter().zip(matrices) {
-        let new_row = |subject: &Arc<dyn Subject>| -> Option<Row> {
-            let at = items.iter().position(|item| item.subject.name() == subject.name())?;
-            verdict::row(&items[at], &results[at])
+    let mut changed = Vec::new();
+    for (entry, old) in matrices {
+        let of_protocol = runs.iter().filter(|run| run.job.protocol == entry.name);
+        // A configuration that did not run keeps its stored row.
+        let row = |subject: &Arc<dyn Subject>| -> Option<Row> {
+            let run = of_protocol.clone().find(|run| run.subject.name() == subject.name());
+            run.map(verdict::row).or_else(|| old.row(subject.name()).cloned())
         };
-        let rows = entry.subjects.iter().filter_map(|subject| {
-            // Keep the stored row of a configuration that did not run.
-            new_row(subject).or_else(|| old.row(subject.name()).cloned())
-        });
-        let of_protocol = || items.iter().zip(results).filter(|(item, _)| item.protocol == entry.name);
         let new = Matrix {
-            rows: rows.collect(),
-            labels_beyond_smoke: verdict::labels_beyond_smoke(of_protocol()),
-            antecedents_beyond_smoke: verdict::antecedents_beyond_smoke(of_protocol()),
+            rows: entry.subjects.iter().filter_map(row).collect(),
+            labels_beyond_smoke: verdict::unmet_labels(of_protocol.clone(), false),
+            antecedents_beyond_smoke: verdict::unmet_antecedents(of_protocol, false),
         };
         if new.write(&options.matrix, entry.name)? {
-            report.blessed.push(Matrix::file(&options.matrix, entry.name).display().to_string());
+            changed.push(Matrix::file(&options.matrix, entry.name).display().to_string());
         }
-        report.dead.retain(|dead| dead.protocol != entry.name || !dead.blessable);
     }
-    report.blessing = true;
-    report.stale.clear();
-    for verdict in &mut report.verdicts {
-        verdict.accept();
-    }
-    Ok(())
+    Ok(changed)
 }

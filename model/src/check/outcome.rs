@@ -1,96 +1,210 @@
-//! A check's report, together with what the check did not establish.
+//! The judged runs of a check, and its report.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
-use std::path::PathBuf;
+use std::path::Path;
 use std::sync::Arc;
 
 use fencepost_core::engine::assertion::FailedAssertion;
 use fencepost_core::engine::keys::About;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::runs::Counted;
+use fencepost_core::registry::custom::Custom;
 use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 use serde_json::{Value, json};
 
-use super::plan::Decider;
+use super::counterexample::Counterexample;
+use super::judge::Judgement;
+use super::own::OwnCheck;
+use super::plan::{Expects, Job, Plan};
+use super::schedule::{Decider, Results};
 use super::scope::Unviolated;
 use super::story::{Telling, Variation};
 use super::verdict::{Report, Verdict};
-use crate::cause::Diagnosis;
+use crate::cause::{Diagnosis, harm_rank};
+use crate::matrix::Row;
 use crate::story::Storyline;
-
-/// A check of more configurations than this lists them by protocol, except for those that the user named.
-pub(crate) const FEW: usize = 12;
 
 /// What a check established about one configuration.
 pub(crate) struct Run {
+    pub(crate) job: Job,
     pub(crate) subject: Arc<dyn Subject>,
-    pub(crate) protocol: &'static str,
+    /// Its row in the matrix, as far as its search can confirm that.
+    pub(super) row: Option<Row>,
+    pub(super) results: Results,
     pub(crate) decider: Decider,
-    /// The positions of this configuration's lines in the report's `verdicts`. The first is the summary line.
-    pub(crate) verdicts: Range<usize>,
+    pub(crate) telling: Option<Telling>,
     /// `None` if the run was cut short.
     pub(crate) unviolated: Option<Unviolated>,
-    /// For a breadth-first run that was cut short: every state within this many steps was checked.
-    pub(crate) complete_depth: Option<u64>,
     /// If the model panicked, the steps that lead there.
     pub(crate) failed_assertion: Option<FailedAssertion>,
-    /// The ids of the properties that only a random walk had violated when a limit ended the search.
-    pub(crate) sampled: Vec<&'static str>,
     /// True if the search ended because every row of its table had failed. It then says nothing about other properties.
-    pub(crate) ended_at_rows: bool,
-    /// True for a user's own configuration, which also has `bounds`.
-    pub(crate) own: bool,
-    pub(crate) bounds: Vec<About>,
-    /// The question file that it comes from.
-    pub(crate) file: Option<PathBuf>,
-    /// See [`OwnCheck::asked`](super::own::OwnCheck::asked).
-    pub(crate) asked: Option<String>,
-    /// See [`OwnCheck::design`](super::own::OwnCheck::design).
-    pub(crate) design: Option<String>,
-    /// See [`OwnCheck::note`](super::own::OwnCheck::note).
-    pub(crate) note: Option<String>,
-    /// The assumptions that follow from the question's own rules and bounds.
-    pub(crate) assumed: Vec<String>,
-    /// Its file and the flags, as `show` and `explore` take them.
-    pub(crate) file_arguments: Option<String>,
-    pub(crate) telling: Option<Telling>,
-    /// Why a user's own configuration tested nothing, and what to change.
-    pub(crate) missing_evidence: Option<String>,
-    /// The user's faults and rules that had no effect, if those are the missing evidence.
-    pub(crate) idle_keys: Vec<String>,
-    /// True if the user asked for this very configuration. Only then does it have warnings.
-    pub(crate) named: bool,
-    /// Enabled faults that never occurred, and missing work.
-    pub(crate) warnings: Vec<String>,
-    /// The causes of the violations, by the property's id. [`Outcome::attribute`] finds them.
+    pub(super) ended_at_rows: bool,
+    /// The causes of the violations, by the property's id.
     pub(crate) causes: BTreeMap<&'static str, Diagnosis>,
-    /// The causes of expected violations that their `fails because` does not name.
-    pub(crate) refused_causes: Vec<Diagnosis>,
-    /// Its rules and bounds, if a summary can compare it. [`Outcome::attribute`] resolves them.
-    pub(crate) resolved: Option<Custom>,
+    pub(crate) judged: Judgement,
+    /// That of the first of [`Self::violations`], if it is unexpected.
+    pub(crate) counterexample: Option<Counterexample>,
 }
 
 /// Follows the length of a counterexample that may not be the shortest.
 pub(crate) const PERHAPS_FEWER: &str = " (on a random walk; perhaps fewer)";
 
 impl Run {
+    pub(super) fn new(
+        job: &Job,
+        mut row: Option<Row>,
+        (results, decider, telling): (Results, Decider, Option<Telling>),
+        has_failed_rows: bool,
+        limits: &Limits,
+    ) -> Self {
+        let (subject, counted) =
+            (job.subject.as_ref(), results.counted.as_ref().expect("every configuration is counted"));
+        row.iter_mut().for_each(|row| decider.adapt(row, subject, counted));
+        let (mut unviolated, ended_at_rows) =
+            (Unviolated::of(subject, counted), has_failed_rows && results.cut().is_none());
+        if let (Some(rest), Decider::Lean { unchecked }) = (&mut unviolated, decider) {
+            rest.skip(subject, unchecked & !counted.failed);
+        }
+        // A search that has not visited all states does not know which faults never occur.
+        unviolated.iter_mut().filter(|_| ended_at_rows).for_each(|rest| rest.observed = None);
+        let failed_assertion =
+            (results.cut() == Some(Cut::Panicked)).then(|| subject.failed_assertion(limits)).flatten();
+        let (job, subject, (causes, judged, counterexample)) =
+            (job.clone(), Arc::clone(&job.subject), Default::default());
+        Self {
+            job,
+            subject,
+            row,
+            results,
+            decider,
+            telling,
+            unviolated,
+            failed_assertion,
+            ended_at_rows,
+            causes,
+            judged,
+            counterexample,
+        }
+    }
+
+    pub(super) fn counted(&self) -> &Counted {
+        self.results.counted.as_ref().expect("every configuration is counted")
+    }
+
+    /// The index and the id of each violated property that has a counterexample, with that path.
+    pub(crate) fn paths(&self) -> impl Iterator<Item = (usize, &'static str, &Indices)> {
+        let properties = self.subject.properties();
+        self.results
+            .shortest
+            .iter()
+            .filter_map(move |(index, one)| Some((*index, properties[*index].id, one.path.as_ref()?)))
+    }
+
+    /// The violations that its row does not have, one bit each.
+    pub(super) fn differing_from_row(&self) -> u64 {
+        let is_pinned =
+            |id: &str, steps: usize| self.row.as_ref().is_some_and(|row| row.fails.get(id) == Some(&(steps as u64)));
+        let differing =
+            self.paths().filter(|(_, id, path)| self.job.expects == Expects::Matrix && !is_pinned(id, path.steps()));
+        differing.map(|(index, ..)| 1 << index).sum()
+    }
+
+    /// Names the causes of these properties' violations. The experiments would meet a failed assertion again.
+    pub(super) fn name_causes(&mut self, properties: u64, registry: &Registry) {
+        let lab = Storyline::lab(self.telling.as_ref().map(|telling| &telling.story), registry);
+        let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
+        self.causes = wanted
+            .filter_map(|(_, id, path)| Some((id, lab.diagnose_path(self.subject.as_ref(), path, id)?)))
+            .collect();
+    }
+
+    pub(super) fn explain(&mut self, registry: &Registry) {
+        let worst =
+            self.violations().into_iter().next().filter(|one| !one.as_expected && self.failed_assertion.is_none());
+        let Some((_, id, path)) = worst.and_then(|worst| self.paths().find(|(_, id, _)| *id == worst.property)) else {
+            return;
+        };
+        let mut counterexample = Counterexample::of(self.subject.as_ref(), path, id);
+        counterexample.explain(registry, self.subject.as_ref(), self.causes.get(id));
+        self.counterexample = Some(counterexample);
+    }
+
+    /// The user's question, if this run is judged by it.
+    pub(crate) fn own(&self) -> Option<&OwnCheck> {
+        self.job.own.as_ref().filter(|_| self.job.is_judged())
+    }
+
+    pub(crate) fn file(&self) -> Option<&Path> {
+        self.own()?.file.as_deref()
+    }
+
+    pub(super) fn warnings(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        if let Some(rest) = self.unviolated.as_ref().filter(|_| self.job.is_named) {
+            // A story can be about work that is refused. If it tests nothing, it lacks evidence.
+            all.extend(rest.missing_work().filter(|_| self.telling.is_none()));
+            all.extend(rest.absent_faults(&|key| self.own().is_none_or(|own| own.story.is_none() || own.changes(key))));
+        }
+        all.extend(self.job.custom.iter().flat_map(|custom| custom.warnings.clone()));
+        all.extend(self.telling.iter().flat_map(|telling| telling.warnings.clone()));
+        all
+    }
+
+    /// Its bounds, unless it is a row of the matrix.
+    pub(crate) fn bounds(&self) -> impl Iterator<Item = &About> {
+        self.job.custom.iter().filter(|_| self.job.expects != Expects::Matrix).flat_map(|custom| &custom.bounds)
+    }
+
+    /// The line that covers the properties without a violation.
+    pub(crate) fn summary(&self) -> &Verdict {
+        &self.judged.verdicts[0]
+    }
+
+    /// The other lines. The unexpected ones come first, and among them the most harmful.
+    pub(crate) fn violations(&self) -> Vec<&Verdict> {
+        let mut all: Vec<_> =
+            self.judged.verdicts[1..].iter().filter(|one| one.is_violation() || self.unviolated.is_some()).collect();
+        all.sort_by_key(|one| (one.as_expected, one.path.is_none(), harm_rank(self.subject.model(), &one.property)));
+        all
+    }
+
+    pub(crate) fn violation(&self, id: &str) -> Option<&Verdict> {
+        self.judged.verdicts.iter().find(|one| one.property == id && one.is_violation())
+    }
+
+    pub(crate) fn unexpected(&self) -> impl Iterator<Item = &Verdict> {
+        self.judged.verdicts.iter().filter(|verdict| !verdict.as_expected)
+    }
+
+    pub(crate) fn passes(&self) -> bool {
+        self.unexpected().next().is_none() && self.judged.untested.is_none()
+    }
+
+    /// For a breadth-first run that was cut short: every state within this many steps was checked.
+    pub(crate) fn complete_depth(&self) -> Option<u64> {
+        // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
+        let open_levels = if self.decider == Decider::Workers { 3 } else { 1 };
+        let by_levels = self.counted().cut.is_some() && !matches!(self.decider, Decider::Stateright | Decider::Walks);
+        self.counted().progress.depth.checked_sub(open_levels).filter(|_| by_levels)
+    }
+
+    /// True if only a random walk had violated the property when a limit ended the search.
+    pub(crate) fn is_sampled(&self, id: &str) -> bool {
+        let is_cut = |(index, own, _): (usize, &str, _)| own == id && self.results.shortest[&index].cut.is_some();
+        self.decider != Decider::Walks && self.paths().any(is_cut)
+    }
+
     /// Sentences on the limit of the model that a story has met.
     pub(crate) fn story_limit(&self) -> Option<&str> {
         Some(&self.telling.as_ref()?.limit.as_ref()?.text)
     }
 
-    /// Forgets which faults did not occur, because the search has not visited all states.
-    pub(super) fn end_at_rows(&mut self) {
-        self.ended_at_rows = true;
-        self.warnings.clear();
-        self.unviolated.iter_mut().for_each(|rest| rest.observed = None);
-    }
-
     /// What must follow the length of this property's counterexample.
     pub(crate) fn length_caveat(&self, id: &str) -> &'static str {
-        if self.sampled.contains(&id) { PERHAPS_FEWER } else { "" }
+        if self.is_sampled(id) { PERHAPS_FEWER } else { "" }
     }
 
     /// What `show` and `explore` need to open it.
@@ -100,7 +214,7 @@ impl Run {
 
     /// Its name, and its file if it has one.
     pub(crate) fn heading(&self) -> String {
-        let file = self.file.as_ref().map(|file| format!(" ({})", printable(&file.display().to_string())));
+        let file = self.file().map(|file| format!(" ({})", printable(&file.display().to_string())));
         format!("{}{}", self.subject.name(), file.unwrap_or_default())
     }
 
@@ -108,32 +222,12 @@ impl Run {
         let index = self.subject.find_property(id).expect("a verdict names one of the properties");
         self.subject.property_name(self.subject.properties()[index].id)
     }
-}
 
-/// The result of a check.
-pub(crate) struct Outcome {
-    pub(crate) report: Report,
-    pub(crate) runs: Vec<Run>,
-    /// The large configurations that match the arguments but need `--all`.
-    pub(crate) not_run: Vec<String>,
-    /// What the models of the named Kafka releases assume.
-    pub(crate) assumptions: Vec<String>,
-}
-
-impl Outcome {
-    pub(crate) fn verdicts(&self, run: &Run) -> &[Verdict] {
-        &self.report.verdicts[run.verdicts.clone()]
-    }
-
-    pub(crate) fn unexpected(&self, run: &Run) -> impl Iterator<Item = &Verdict> {
-        self.verdicts(run).iter().filter(|verdict| !verdict.as_expected)
-    }
-
-    /// The sentences that every format prints about a run. `worded` gives those of a story's variation, if any.
-    pub(crate) fn notes(&self, run: &Run, worded: &dyn Fn(&Variation) -> Option<String>) -> Vec<String> {
-        let mut notes = Vec::from_iter(run.note.clone());
-        let Some(Telling { story, impossible, variations, .. }) = &run.telling else { return notes };
-        if self.unexpected(run).next().is_none() {
+    /// The sentences that every format prints about it. `worded` gives those of a story's variation, if any.
+    pub(crate) fn notes(&self, worded: &dyn Fn(&Variation) -> Option<String>) -> Vec<String> {
+        let mut notes = Vec::from_iter(self.own().and_then(|own| own.note.clone()));
+        let Some(Telling { story, impossible, variations, .. }) = &self.telling else { return notes };
+        if self.unexpected().next().is_none() {
             notes.extend(impossible.iter().map(|one| format!("As expected: {}", one.text)));
             notes.extend(variations.iter().filter_map(worded));
         }
@@ -141,45 +235,37 @@ impl Outcome {
         notes.extend(impossible.as_ref().and_then(|one| one.check.clone()));
         notes
     }
+}
 
-    /// Each of the user's questions needs evidence of its own, unless its own search was cut short. Changed bounds can
-    /// equal those of a row of the matrix.
+/// The result of a check.
+pub(crate) struct Outcome {
+    pub(crate) plan: Plan,
+    pub(crate) report: Report,
+    /// The judged runs, and then the other columns of the tables.
+    pub(super) runs: Vec<Run>,
+    /// The names of the bugs that the runs have shown, each with a sentence about its fix.
+    pub(crate) confirmed: Vec<(String, String)>,
+}
+
+impl Outcome {
+    /// The runs that the exit code and the reports are about.
+    pub(crate) fn runs(&self) -> &[Run] {
+        &self.runs[..self.runs.partition_point(|run| run.job.is_judged())]
+    }
+
+    /// The run of a table's column. `None` if a limit has kept it from starting.
+    pub(crate) fn column(&self, custom: &Custom) -> Option<&Run> {
+        run_of(&self.runs, custom)
+    }
+
+    /// Each of the user's questions needs evidence of its own, unless its own search was cut short.
     pub(crate) fn conclusion(&self) -> Conclusion {
         let mut ledger = self.report.ledger();
-        for run in self.runs.iter().filter(|run| run.own || run.missing_evidence.is_some()) {
-            let advice = run.missing_evidence.as_deref().filter(|_| run.unviolated.is_some());
+        for run in self.runs() {
+            let advice = run.judged.untested.as_deref().filter(|_| run.unviolated.is_some());
             ledger.require(&run.heading(), advice.is_none(), || advice.unwrap_or_default().to_owned());
         }
         ledger.close()
-    }
-
-    /// Finds the causes of the violations in the configurations that the user named, and in the first few others that
-    /// fail. `is_shown` takes the names of a configuration and a property.
-    pub(crate) fn attribute(&mut self, registry: &Registry, is_shown: &dyn Fn(&str, &str) -> bool) {
-        let are_few = self.runs.len() <= FEW;
-        for run in self.runs.iter_mut().filter(|run| run.named || are_few) {
-            run.resolved = Question::parse(run.subject.name()).and_then(|question| registry.customize(&question)).ok();
-        }
-        let mut failing = 0;
-        for run in &mut self.runs {
-            let verdicts = &self.report.verdicts[run.verdicts.clone()];
-            let fails = verdicts.iter().any(|verdict| !verdict.as_expected);
-            failing += usize::from(fails);
-            // The experiments that name a cause would meet a failed assertion again.
-            if !(run.named || fails && failing <= FEW) || run.failed_assertion.is_some() {
-                continue;
-            }
-            let lab = Storyline::lab(run.telling.as_ref().map(|telling| &telling.story), registry);
-            for verdict in verdicts.iter().filter(|verdict| run.named || !verdict.as_expected) {
-                let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
-                let index = run.subject.find_property(&verdict.property).expect("a violation names its property");
-                let id = run.subject.properties()[index].id;
-                // A row of the matrix that has changed is always explained.
-                if is_shown(run.subject.name(), run.subject.property_name(id)) || !run.own && !verdict.as_expected {
-                    run.causes.extend(lab.diagnose_path(run.subject.as_ref(), &path, id).map(|one| (id, one)));
-                }
-            }
-        }
     }
 
     /// The contents of the `--report` file.
@@ -187,12 +273,13 @@ impl Outcome {
         let (mut json, conclusion) = (json!(self.report), self.conclusion());
         json["exit_code"] = json!(conclusion.exit_code());
         json["version"] = json!(env!("CARGO_PKG_VERSION"));
-        json["not_run"] = json!(self.not_run);
-        if !self.assumptions.is_empty() {
-            json["assumptions"] = json!(self.assumptions);
+        json["not_run"] = json!(self.plan.not_run);
+        if !self.plan.assumptions.is_empty() {
+            json["assumptions"] = json!(self.plan.assumptions);
         }
-        for run in &self.runs {
-            let summary = &mut json["verdicts"][run.verdicts.start];
+        let mut lines = json["verdicts"].as_array_mut().expect("they are a list").iter_mut();
+        for run in self.runs() {
+            let summary = lines.next().expect("every run has a summary");
             summary["engine"] = json!(<&str>::from(run.decider));
             if let Some(properties) = &run.unviolated {
                 summary["exercised"] = json!(properties.exercised);
@@ -208,37 +295,36 @@ impl Outcome {
             for (id, findings) in run.broken_elsewhere() {
                 summary["broken_by_findings"][id] = json!(findings);
             }
-            if let Some(asked) = &run.asked {
+            if let Some(asked) = run.own().and_then(|own| own.asked.as_ref()) {
                 summary["asked"] = json!(asked);
             }
             if let Some(telling) = &run.telling {
                 summary["story"] = telling.json();
             }
-            if let Some(file) = &run.file {
+            if let Some(file) = run.file() {
                 summary["file"] = json!(file.display().to_string());
             }
             if let Some(advice) = conclusion.untested(&run.heading()) {
                 summary["untested"] = json!(advice);
             }
-            if !run.warnings.is_empty() {
-                summary["warnings"] = json!(run.warnings);
+            if !run.judged.warnings.is_empty() {
+                summary["warnings"] = json!(run.judged.warnings);
             }
-            if let notes @ [_, ..] = &self.notes(run, &|one| Some(one.text.clone()))[..] {
+            if let notes @ [_, ..] = &run.notes(&|one| Some(one.text.clone()))[..] {
                 summary["notes"] = json!(notes);
             }
-            if let Some(depth) = run.complete_depth {
+            if let Some(depth) = run.complete_depth() {
                 summary["complete_depth"] = json!(depth);
             }
             if let Some(failed) = &run.failed_assertion {
                 summary["failed_assertion"] = json!(failed);
             }
-            for key in &run.bounds {
+            for key in run.bounds() {
                 summary["bounds"][&key.name] = key.value.clone();
             }
-            for index in run.verdicts.clone().skip(1) {
-                let (line, id) = (&mut json["verdicts"][index], self.report.verdicts[index].property.as_str());
+            for (id, line) in run.judged.verdicts[1..].iter().map(|one| one.property.as_str()).zip(&mut lines) {
                 line["name"] = json!(run.property_name(id));
-                if run.sampled.contains(&id) || run.decider == Decider::Walks {
+                if run.is_sampled(id) || run.decider == Decider::Walks {
                     line["shortest"] = json!(false);
                 }
                 add_cause(line, run.causes.get(id));
@@ -246,6 +332,11 @@ impl Outcome {
         }
         format!("{json:#}\n")
     }
+}
+
+/// The run that was planned for `custom`, or else one with its name.
+pub(super) fn run_of<'a>(runs: &'a [Run], custom: &Custom) -> Option<&'a Run> {
+    runs.iter().filter(|run| run.job.fills(custom)).min_by_key(|run| !Arc::ptr_eq(&run.subject, &custom.subject))
 }
 
 /// Adds the keys that name a cause.

@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::program;
@@ -12,13 +11,13 @@ use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question};
 
 use super::causes::{Causes, is_among};
-use super::outcome::Outcome;
-use super::plan::{Item, Results, UNKNOWN_SIZE};
-use super::scope::{Standing, Unviolated, has_only_faults_to_test, idleness};
-use super::verdict::{Answer, Verdict};
+use super::judge::Remark;
+use super::outcome::Run;
+use super::scope::{Standing, has_only_faults_to_test, idleness};
 use crate::cause::{Case, Diagnosis, Lab, Length};
 use crate::story::{Storyline, is_given};
 
+#[derive(Clone)]
 pub(crate) struct OwnCheck {
     pub(crate) custom: Custom,
     pub(crate) expected: Expected,
@@ -91,15 +90,6 @@ impl fmt::Display for ExpectedVerdict {
 }
 
 impl OwnCheck {
-    pub(super) fn item(&self) -> Item {
-        Item {
-            subject: Arc::clone(&self.custom.subject),
-            protocol: self.custom.protocol,
-            row: None,
-            weight: UNKNOWN_SIZE,
-        }
-    }
-
     /// True if the user has given this bound another value than the configuration has.
     pub(crate) fn changes(&self, key: &str) -> bool {
         let resolved = Question::parse(self.custom.subject.name()).unwrap_or_default();
@@ -124,73 +114,53 @@ impl OwnCheck {
         }
     }
 
-    /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them.
-    pub(super) fn judge(&self, results: &Results, rest: Option<&Unviolated>, verdicts: &mut [Verdict]) {
-        let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
-        summary.expected = Answer::Holds;
-        if let Some(rest) = rest {
-            self.compare(results, rest, &mut summary.differences);
-        }
-        summary.as_expected = summary.found == Answer::Holds && summary.differences.is_empty();
-        for (verdict, property) in violations.iter_mut().zip(results.shortest.keys()) {
-            verdict.expected = match (self.expected.verdicts.get(property), verdict.found) {
-                (Some(&ExpectedVerdict::FailsIn(steps)), _)
-                | (Some(ExpectedVerdict::Fails), Answer::FailsIn(steps)) => Answer::FailsIn(steps),
-                _ => Answer::Holds,
-            };
-            verdict.as_expected = verdict.expected == verdict.found;
-            if verdict.expected != Answer::Holds {
-                verdict.steps.clear();
-            }
-        }
-    }
-
-    /// Fails each expected violation that has another cause than the named ones.
-    pub(crate) fn judge_causes(&self, outcome: &mut Outcome, registry: &Registry, limits: &Limits) {
-        let subject = &self.custom.subject;
+    /// Objects to each expected violation that has another cause than the named ones, and adds that cause to `refused`.
+    pub(super) fn other_causes(
+        &self,
+        run: &Run,
+        refused: &mut Vec<Diagnosis>,
+        registry: &Registry,
+        limits: &Limits,
+    ) -> Vec<Remark> {
         let lab = Storyline::lab(self.story.as_ref(), registry);
         // A stored file can name what the experiments find on a bug's own example.
         let experiments = Lab { uses_record: false, ..Storyline::lab(self.story.as_ref(), registry) };
-        let Some(run) = outcome.runs.iter_mut().find(|run| Arc::ptr_eq(&run.subject, subject)) else { return };
-        let verdicts = &mut outcome.report.verdicts[run.verdicts.clone()];
-        let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
-        for (property, names) in &self.expected.causes {
-            let id = subject.properties()[*property].id;
-            let Some(verdict) = violations.iter().find(|verdict| verdict.property == id) else { continue };
-            let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
-            let first = lab.case_at(subject.as_ref(), &path, id);
+        let objection = |(property, id, path)| {
+            let (names, first) = (self.expected.causes.get(&property)?, lab.case_at(run.subject.as_ref(), path, id));
             let is_expected = |one: &Diagnosis, violation: &Case| is_among(names, &one.cause, violation);
-            let search = |question: &Question| self.violation(&lab, question, *property, limits);
+            let search = |question: &Question| self.violation(&lab, question, property, limits);
             let are_expected = |causes: &Causes| causes.found.iter().all(|(one, case)| is_expected(one, case));
             let causes = |lab| Some(Causes::behind(first.clone()?, lab, &search, &is_expected));
             let accepted =
                 |own| if are_expected(&own) { own } else { causes(&experiments).filter(are_expected).unwrap_or(own) };
-            let problem = match causes(&lab).map(accepted) {
-                None => Some("this protocol cannot name causes".to_owned()),
+            let lead =
+                format!("{} may only fail because of {}, but", run.subject.property_title(id), names.join(" and "));
+            Some(match causes(&lab).map(accepted) {
+                None => Remark::Difference(format!("{lead} this protocol cannot name causes")),
                 Some(Causes { cut: Some(cut), .. }) => {
-                    (outcome.report.cut, summary.found) = (true, Answer::Cut(cut));
-                    Some(format!("the search for other causes was cut short ({cut})"))
+                    Remark::Cut(cut, format!("{lead} the search for other causes was cut short ({cut})"))
                 }
-                Some(Causes { found, .. }) => found.iter().find(|(cause, one)| !is_expected(cause, one)).map(|other| {
-                    run.refused_causes.push(other.0.clone());
-                    other_cause(other, self.story.is_some())
-                }),
-            };
-            if let Some(problem) = problem {
-                let (title, names) = (subject.property_title(id), names.join(" and "));
-                summary.differences.push(format!("{title} may only fail because of {names}, but {problem}"));
-                summary.as_expected = false;
-            }
-        }
+                Some(Causes { found, .. }) => {
+                    let other = found.iter().find(|(cause, one)| !is_expected(cause, one))?;
+                    refused.push(other.0.clone());
+                    Remark::Difference(format!("{lead} {}", other_cause(other, self.story.is_some())))
+                }
+            })
+        };
+        run.paths().filter_map(objection).collect()
     }
 
     /// Says why the search tested nothing, and what to change. The evidence is a violation, the expected properties, or else
     /// the model's work. A question that expects `not exercised` states its own coverage.
-    pub(super) fn missing_evidence(&self, results: &Results, registry: &Registry) -> Option<String> {
-        let (verdicts, counted) = (&self.expected.verdicts, results.counted.as_ref()?);
+    pub(super) fn missing_evidence(&self, run: &Run, registry: &Registry) -> Option<String> {
+        let (verdicts, counted) = (&self.expected.verdicts, run.counted());
+        let is_stopped = run
+            .telling
+            .as_ref()
+            .is_some_and(|one| one.impossible.is_some() || one.limit.is_some() || one.stall.is_some());
         let states_coverage = verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);
         let are_exercised = !verdicts.is_empty() && verdicts.keys().all(|index| counted.applied >> index & 1 == 1);
-        if counted.failed != 0 || states_coverage || are_exercised {
+        if counted.failed != 0 || is_stopped || states_coverage || are_exercised {
             return None;
         }
         let subject = self.custom.subject.as_ref();
@@ -207,9 +177,9 @@ impl OwnCheck {
     }
 
     /// Compares the number of states and the unviolated properties with what is expected.
-    fn compare(&self, results: &Results, rest: &Unviolated, differences: &mut Vec<String>) {
-        let subject = self.custom.subject.as_ref();
-        let counted = results.counted.as_ref().expect("every configuration is counted");
+    pub(super) fn differences(&self, run: &Run) -> Vec<String> {
+        let (subject, counted, mut differences) = (run.subject.as_ref(), run.counted(), Vec::new());
+        let Some(rest) = &run.unviolated else { return differences };
         let unique = counted.progress.unique;
         if let Some(expected) = self.expected.states.filter(|expected| *expected != unique) {
             differences.push(format!("{unique} unique states instead of {expected}"));
@@ -229,6 +199,7 @@ impl OwnCheck {
                 _ => differences.push(mismatch),
             }
         }
+        differences
     }
 }
 

@@ -1,377 +1,210 @@
-//! Runs configurations on this process's threads.
-//!
-//! Configurations run side by side, the largest first. A thread that finds none left helps with those still running.
-//! If some have an unknown size, each gets a short search first. The results do not depend on the number of threads.
+//! What a check runs, and what it expects of each search. The arguments are resolved into this once.
 
-use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
-use fencepost_core::engine::facts::ones;
-use fencepost_core::engine::limits::{Cut, Observer, Progress};
-use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::protocol::Tier;
-use fencepost_core::engine::runs::{Counted, Order, Shortest};
-use fencepost_core::engine::search::Labels;
-use fencepost_core::engine::survey::{Request, Strategy};
-use fencepost_core::engine::symbolic::Findings;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::{Registry, Subject, matches};
 
-use crate::matrix::Row;
-
-use super::progress::Watcher;
+use super::CheckError;
+use super::own::OwnCheck;
 use super::rows::{Columns, Rows};
-use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES, look, memory};
+use crate::route::{Column, Comparison, Table};
 
-/// A configuration to run, with its expected result.
-pub struct Item {
-    /// The configuration to search.
-    pub subject: Arc<dyn Subject>,
-    /// The name of its protocol.
-    pub protocol: &'static str,
-    /// The expected result. `None` if the matrix has no row for it or is being rewritten.
-    pub row: Option<Row>,
-    /// The estimated number of states, taken from the matrix. Larger items start first.
-    pub weight: u64,
+/// A check of more configurations than this lists them by protocol, except for those that the user named.
+pub(crate) const FEW: usize = 12;
+
+/// What makes a search pass.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Expects {
+    /// The results of its row in the matrix.
+    Matrix,
+    /// Any violations, because it is a column of a bug's table.
+    Anything,
+    /// No violation that its baseline lacks.
+    Baseline,
+    /// What its question expects, which is no violation unless a file says otherwise.
+    Question,
+    /// Nothing. Only a table prints it, so it changes neither the exit code nor the other reports.
+    Nothing,
 }
 
-/// The results of all searches of one configuration.
-#[derive(Clone, Debug, Default)]
-pub struct Results {
-    /// The state counts, and the properties that were violated or exercised.
-    pub counted: Option<Counted>,
-    /// The shortest counterexample of each property that fails or is expected to, by property index.
-    pub shortest: BTreeMap<usize, Shortest>,
-    /// The step descriptions of each unexpected counterexample, by property index.
-    pub narrated: BTreeMap<usize, Vec<String>>,
-    /// The labels reached within the state bound of the default check. Set only for smoke configurations.
-    pub smoke_labels: Option<Labels>,
-    /// The labels reached within the state bound of `check --all`.
-    pub full_labels: Option<Labels>,
+/// The search of one configuration.
+#[derive(Clone)]
+pub(crate) struct Job {
+    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) protocol: &'static str,
+    pub(crate) expects: Expects,
+    /// Its rules and bounds. `None` for one of many rows of the matrix, which get neither warnings nor a column.
+    pub(crate) custom: Option<Custom>,
+    /// The user's question. A baseline has it too, if that is a story.
+    pub(crate) own: Option<OwnCheck>,
+    /// The same bounds without the user's change.
+    pub(crate) baseline: Option<Custom>,
+    /// True if an argument has its full name, or that of a bug which it is a column of.
+    pub(crate) is_named: bool,
+    /// False if it runs only for a bug's table.
+    pub(crate) is_asked: bool,
+    /// The properties whose causes a report prints even if their violations are expected, one bit each.
+    pub(crate) explained: u64,
 }
 
-impl Results {
-    /// Returns the reason why a search of this configuration stopped early, if any did.
-    #[must_use]
-    pub fn cut(&self) -> Option<Cut> {
-        let runs = self.counted.iter().map(|counted| counted.cut).chain(self.shortest.values().map(|run| run.cut));
-        let labels = self.smoke_labels.iter().chain(&self.full_labels).map(|labels| labels.cut);
-        runs.chain(labels).flatten().next()
+#[derive(Clone, Default)]
+pub(crate) struct Plan {
+    pub(crate) jobs: Vec<Job>,
+    pub(crate) comparisons: Vec<Comparison>,
+    /// True if no argument selects configurations, so that all of the matrix is checked.
+    pub(crate) is_whole: bool,
+    /// True if only the rows of the KIPs' tables are printed.
+    pub(crate) is_brief: bool,
+    /// The large configurations that match the arguments but need `--all`.
+    pub(crate) not_run: Vec<String>,
+    /// What the models of the named Kafka releases assume.
+    pub(crate) assumptions: Vec<String>,
+}
+
+impl Job {
+    fn new(custom: &Custom, expects: Expects) -> Self {
+        Self { custom: Some(custom.clone()), is_named: true, ..Self::of(&custom.subject, custom.protocol, expects) }
     }
-}
 
-/// Which search decides a configuration.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum Engine {
-    /// Start with `fencepost`; if the search grows large, add random walks and move to `symbolic`
-    #[default]
-    Auto,
-    /// One breadth-first pass with cached handlers
-    Fencepost,
-    /// Sets of states in a decision diagram, for protocols with several actors
-    Symbolic,
-    /// Without the data that no later step reads, for replication and the controller; counts fewer states
-    Lean,
-    /// Stateright's checkers: slower, but the depth-first search needs less memory
-    Stateright,
-}
+    fn of(subject: &Arc<dyn Subject>, protocol: &'static str, expects: Expects) -> Self {
+        let (custom, own, baseline, is_named, is_asked, explained) = Default::default();
+        Self { subject: Arc::clone(subject), protocol, expects, custom, own, baseline, is_named, is_asked, explained }
+    }
 
-impl Engine {
-    /// Chooses the search, for every command. `states` is the size that the matrix has, if all threads can share the work.
-    pub(crate) fn strategy(self, states: Option<u64>) -> Strategy {
-        match self {
-            Self::Auto if states.is_none_or(|states| !(1..=EXPLICIT_STATES).contains(&states)) => {
-                Strategy::Beyond(SYMBOLIC_BEYOND_STATES)
-            }
-            Self::Symbolic | Self::Lean => Strategy::Symbolic,
-            Self::Auto | Self::Fencepost | Self::Stateright => Strategy::Explicit,
+    pub(crate) fn is_judged(&self) -> bool {
+        self.expects != Expects::Nothing
+    }
+
+    /// True if a table can print it in the column of `custom`. A file or a change has expectations of its own.
+    pub(crate) fn fills(&self, custom: &Custom) -> bool {
+        let is_file = self.own.as_ref().is_some_and(|own| own.file.is_some());
+        if is_file || self.expects == Expects::Baseline {
+            Arc::ptr_eq(&self.subject, &custom.subject)
+        } else {
+            self.subject.name() == custom.subject.name()
         }
     }
 }
 
-/// The weight of a user's own configuration.
-pub(super) const UNKNOWN_SIZE: u64 = u64::MAX;
-
-/// How the configurations of one check are searched.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Method<'a> {
-    pub(crate) engine: Engine,
-    /// The configurations of which only a table's rows are wanted.
-    pub(crate) columns: Option<&'a Columns>,
-}
-
-impl Method<'_> {
-    /// A row of the matrix pins its count, so it always gets the full search.
-    pub(super) fn rows_of(self, item: &Item) -> Option<Rows> {
-        self.columns?.get(item.subject.name()).copied().filter(|_| item.weight == UNKNOWN_SIZE)
-    }
-}
-
-/// The search that decided a configuration.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
-#[strum(serialize_all = "lowercase")]
-pub(crate) enum Decider {
-    #[default]
-    Fencepost,
-    Symbolic {
-        /// True if the explicit search would count more states; see [`fencepost_core::engine::symbolic`].
-        other_count: bool,
-    },
-    Lean {
-        /// The properties that it could not check, one bit each.
-        unchecked: u64,
-    },
-    /// The lean search of the controller, which is explicit and checks every property.
-    #[strum(serialize = "lean")]
-    Reduced,
-    Stateright,
-    Walks,
-    Workers,
-    Story,
-}
-
-impl Decider {
-    /// Removes from a row of the matrix what only the explicit search can confirm.
-    pub(super) fn adapt(self, row: &mut Row, subject: &dyn Subject, counted: &Counted) {
-        if matches!(self, Self::Symbolic { other_count: true } | Self::Lean { .. } | Self::Reduced) {
-            (row.unique, row.generated) = (counted.progress.unique, counted.progress.generated);
-        }
-        if let Self::Lean { unchecked } = self {
-            let ids: Vec<_> = subject.properties().iter().map(|property| property.id.to_owned()).collect();
-            let skipped: Vec<_> = ones(unchecked).map(|index| &ids[index]).collect();
-            row.fails.retain(|id, _| !skipped.contains(&id));
-            row.vacuous = ids.iter().filter(|id| row.vacuous.contains(id) || skipped.contains(id)).cloned().collect();
-        }
-    }
-}
-
-/// A search of unknown size moves to the symbolic engine beyond this many states, which take about 0.1 seconds.
-const SYMBOLIC_BEYOND_STATES: u64 = 100_000;
-/// A configuration that is known to be at most this large stays with the explicit search, which uses all threads.
-const EXPLICIT_STATES: u64 = 20_000_000;
-
-struct Told<'a> {
-    watcher: &'a dyn Watcher,
-    item: &'a Item,
-    job: usize,
-    /// The first counterexample of each property. Random walks need it if a limit ends the search for a shorter one.
-    paths: Mutex<BTreeMap<usize, Indices>>,
-    /// The properties that a random walk has violated, one bit each.
-    sampled: AtomicU64,
-}
-
-impl Observer for Told<'_> {
-    fn progress(&self, progress: Progress) {
-        self.watcher.progress(self.job, self.item, progress);
-    }
-
-    fn violation(&self, property: usize, path: &Indices) {
-        // A long search finds the violations of the short one again.
-        let earlier = self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(property, path.clone());
-        if earlier.as_ref() != Some(path) {
-            self.watcher.violation(self.item, property, path);
-        }
-    }
-
-    fn sampled_violation(&self, property: usize, path: &Indices) {
-        let is_new = self.sampled.fetch_or(1 << property, Ordering::Relaxed) >> property & 1 == 0;
-        if is_new && !self.paths.lock().unwrap_or_else(PoisonError::into_inner).contains_key(&property) {
-            self.watcher.sampled_violation(self.item, property, path);
-        }
-    }
-}
-
-/// Runs the searches for all `items`.
-///
-/// `whole` is true if no filter was applied. Labels are then collected too, so that unreached ones can be reported.
-pub fn execute(items: &[Item], options: &Options, whole: bool, watcher: &dyn Watcher) -> Vec<Results> {
-    execute_with(Method::default(), items, options, whole, watcher).0
-}
-
-pub(super) fn execute_with(
-    method: Method<'_>,
-    items: &[Item],
-    options: &Options,
-    whole: bool,
-    watcher: &dyn Watcher,
-) -> (Vec<Results>, Vec<Decider>) {
-    if items.is_empty() {
-        return (Vec::new(), Vec::new());
-    }
-    let job = |(index, item)| Job {
-        told: Told { watcher, item, job: index, paths: Mutex::default(), sampled: AtomicU64::new(0) },
-        result: None,
-        is_over: false,
-    };
-    let mut jobs: Vec<_> = items.iter().enumerate().map(job).collect();
-    watcher.begin(items);
-    let has_rivals = items.len() > 1 && items.iter().any(|item| item.weight == UNKNOWN_SIZE);
-    let is_explicit_first = matches!(method.engine, Engine::Auto | Engine::Fencepost);
-    let looks = [look::options(options), look::second(options)];
-    for short in looks.into_iter().flatten().filter(|_| has_rivals && is_explicit_first) {
-        let may_be_small = |item: &Item| {
-            item.subject.walks().is_none() && (item.weight == UNKNOWN_SIZE || item.weight <= look::LOOK_STATES)
-        };
-        let chosen = jobs.iter_mut().filter(|job| !job.is_over && may_be_small(job.told.item)).collect();
-        side_by_side(chosen, options.threads, &|job, spare| {
-            job.search(method, &short, whole, spare, &Results::is_open);
-        });
-    }
-    // A search that is known to end comes before one that may take all the time.
-    let mut open: Vec<_> = jobs.iter_mut().filter(|job| !job.is_over).collect();
-    open.sort_by_key(|Job { told: Told { item, .. }, .. }| {
-        (item.weight == UNKNOWN_SIZE && item.subject.walks().is_none(), std::cmp::Reverse(item.weight))
-    });
-    // The limit applies to the whole process, so one search can end the others beside it. They then run alone.
-    let shares_memory = has_rivals && open.len() > 1 && options.threads > 1;
-    let needs_room = |results: &Results| shares_memory && results.cut() == Some(Cut::Memory);
-    side_by_side(open, options.threads, &|job, spare| job.search(method, options, whole, spare, &needs_room));
-    for job in jobs.iter_mut().filter(|job| !job.is_over) {
-        side_by_side(vec![job], options.threads, &|job, spare| job.search(method, options, whole, spare, &|_| false));
-    }
-    watcher.end();
-    jobs.into_iter().map(|job| job.result.expect("every configuration was searched")).unzip()
-}
-
-/// One configuration, which can take several searches.
-struct Job<'a> {
-    told: Told<'a>,
-    result: Option<(Results, Decider)>,
-    is_over: bool,
-}
-
-impl Job<'_> {
-    /// `goes_on` is true for the results after which another search must follow.
-    fn search(
-        &mut self,
-        method: Method<'_>,
-        options: &Options,
-        whole: bool,
-        spare: &AtomicUsize,
-        goes_on: &dyn Fn(&Results) -> bool,
-    ) {
-        let options = &Options { limits: memory::with_room(&options.limits), ..options.clone() };
-        let earlier = self.result.take().map(|(results, _)| results);
-        let rows = method.rows_of(self.told.item);
-        let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);
-        // The other properties can show a bug that a row does not, but a long search first judges only the rows.
-        let has_others = rows.is_some_and(|rows| rows.has_others);
-        let is_short = has_others && options.limits.states.is_some();
-        let request = Request {
-            properties: rows.filter(|_| !is_short).map_or(u64::MAX, |rows| rows.shown),
-            stops_at: rows.map_or(0, |rows| rows.shown),
-            forgets: rows.is_some(),
-            // A design in which one row fails is likely to fail the others.
-            expects_violations: rows.is_some_and(|rows| !rows.is_latest && has_failed(rows)),
-            spare_threads: Some(spare),
-            ..Request::new(&options.limits, &self.told)
-        };
-        let (mut results, mut decider) = run(method.engine, options, whole, &request, &self.told);
-        let has_skipped = has_others && !is_short && !matches!(decider, Decider::Stateright | Decider::Walks);
-        if has_skipped && results.cut().is_none() && rows.is_some_and(|rows| !rows.have_failed(results.failed())) {
-            let rows_alone = results;
-            (results, decider) =
-                run(method.engine, options, whole, &Request { properties: u64::MAX, ..request }, &self.told);
-            results.add_look(rows_alone);
-        }
-        if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(Cut::Memory) {
-            memory::release(&options.limits);
-        }
-        self.is_over = !goes_on(&results);
-        if let Some(look) = earlier {
-            if let Some(rows) = rows {
-                results.add_others(&look, rows.shown);
-            }
-            results.add_look(look);
-        }
-        self.result = Some((results, decider));
-        if self.is_over {
-            self.told.watcher.finished(self.told.item);
-        }
-    }
-}
-
-/// Hands the jobs out in order. The second argument of `work` counts the threads that have found none.
-fn side_by_side<'a>(jobs: Vec<&mut Job<'a>>, threads: usize, work: &(dyn Fn(&mut Job<'a>, &AtomicUsize) + Sync)) {
-    let busy = threads.max(1).min(jobs.len());
-    let (jobs, spare) = (Mutex::new(jobs.into_iter()), AtomicUsize::new(threads.saturating_sub(busy)));
-    let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
-    std::thread::scope(|scope| {
-        for _ in 0..busy {
-            scope.spawn(|| {
-                while let Some(job) = next() {
-                    work(job, &spare);
+impl Plan {
+    /// Adds the rows of the matrix that match the globs, or all if there are none. The large ones need `all`, or their
+    /// full name.
+    pub(crate) fn add_rows(&mut self, globs: &[String], all: bool, registry: &Registry) -> Result<(), CheckError> {
+        let selected = registry.select(globs)?;
+        for entry in &registry.protocols {
+            for subject in entry.subjects.iter().filter(|one| selected.iter().any(|other| Arc::ptr_eq(one, other))) {
+                let is_named = globs.iter().any(|glob| glob == subject.name());
+                if all || is_named || subject.tier() == Tier::Smoke {
+                    self.jobs.push(Job { is_named, is_asked: true, ..Job::of(subject, entry.name, Expects::Matrix) });
+                } else {
+                    self.not_run.push(subject.name().to_owned());
                 }
-                spare.fetch_add(1, Ordering::Relaxed);
-            });
-        }
-    });
-}
-
-fn run(engine: Engine, options: &Options, whole: bool, request: &Request<'_>, told: &Told<'_>) -> (Results, Decider) {
-    let (subject, limits) = (&told.item.subject, &options.limits);
-    let smoke = (whole && subject.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
-    let full = (whole && options.all).then_some(FULL_LABEL_STATES);
-    let request = Request {
-        strategy: engine.strategy(Some(told.item.weight)),
-        lean: engine == Engine::Lean,
-        // The default configurations take a moment each.
-        walks: engine == Engine::Auto && subject.tier() == Tier::Full,
-        label_states: full.or(smoke).unwrap_or(0),
-        ..*request
-    };
-    let states = subject.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
-    let survey = states.map(|states| states.survey(&request));
-    let mut results = if let Some(survey) = &survey {
-        collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
-    } else {
-        let spare = request.spare_threads.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
-        let counted = subject.count(Order::DepthFirst, 1 + spare, limits, told);
-        collect(told.item, options, counted, &|property| {
-            let mut shortest = subject.shortest_by_stateright(property, limits, told);
-            let first = told.paths.lock().unwrap_or_else(PoisonError::into_inner).remove(&property);
-            shortest.path = shortest.path.into_iter().chain(first).min_by_key(Indices::steps);
-            shortest
-        })
-    };
-    let labels = |bound| match &survey {
-        Some(survey) => Labels { met: survey.labels(subject.label_names().len(), bound), cut: survey.cut },
-        None => subject.labels(bound, limits),
-    };
-    results.smoke_labels = smoke.map(labels);
-    results.full_labels = full.map(labels);
-    let decider = match survey.map(|survey| (survey.is_reduced, survey.symbolic)) {
-        Some((true, _)) => Decider::Reduced,
-        Some((_, Some(Findings { lean: Some(unchecked), .. }))) => Decider::Lean { unchecked },
-        Some((_, Some(findings))) => Decider::Symbolic { other_count: findings.unmarked },
-        Some((_, None)) => Decider::Fencepost,
-        None if subject.walks().is_some() => Decider::Walks,
-        None => Decider::Stateright,
-    };
-    (results, decider)
-}
-
-/// Adds the shortest counterexample of each property that failed or is expected to.
-pub(super) fn collect(
-    item: &Item,
-    options: &Options,
-    counted: Counted,
-    shortest: &dyn Fn(usize) -> Shortest,
-) -> Results {
-    let mut results = Results::default();
-    for (index, property) in item.subject.properties().iter().enumerate() {
-        let expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
-        if expected || counted.failed >> index & 1 == 1 {
-            let found = shortest(index);
-            // While the matrix is rewritten, no violation is unexpected.
-            if !expected
-                && !options.bless
-                && let Some(path) = found.path.as_ref()
-            {
-                results.narrated.insert(index, item.subject.narrate(path).expect("the search found this path"));
             }
-            results.shortest.insert(index, found);
         }
+        if let Some(glob) = globs.iter().find(|glob| !self.jobs.iter().any(|job| matches(glob, job.subject.name()))) {
+            return Err(CheckError::OnlyFull(glob.clone()));
+        }
+        let count = self.jobs.len();
+        for job in self.jobs.iter_mut().filter(|job| job.is_named || count <= FEW) {
+            job.custom = Question::parse(job.subject.name()).and_then(|question| registry.customize(&question)).ok();
+            job.is_named |= count == 1;
+            job.explained = if job.is_named { u64::MAX } else { 0 };
+        }
+        self.is_whole = globs.is_empty();
+        Ok(())
     }
-    Results { counted: Some(counted), ..results }
+
+    /// Adds a question, and the search for the column of its baseline if it has one.
+    pub(crate) fn add_question(&mut self, own: OwnCheck, baseline: Option<Custom>) {
+        if let Some(custom) = &baseline {
+            let story = own.story.is_some().then(|| OwnCheck {
+                custom: custom.clone(),
+                expected: <_>::default(),
+                ..own.clone()
+            });
+            self.jobs.push(Job { own: story, explained: u64::MAX, ..Job::new(custom, Expects::Nothing) });
+        }
+        let job = Job { baseline, is_asked: true, explained: u64::MAX, ..Job::new(&own.custom, Expects::Question) };
+        self.jobs.push(Job { own: Some(own), ..job });
+    }
+
+    /// Adds the searches that a comparison needs. With `has_tables`, those include the columns that decide nothing.
+    pub(crate) fn add_comparison(&mut self, comparison: Comparison, has_tables: bool, registry: &Registry) {
+        let (is_brief, is_kip) = (self.is_brief, comparison.kip.is_some());
+        let others = comparison.reported.iter().chain(comparison.alternatives.iter().flatten()).filter(|_| !is_brief);
+        for custom in others.chain(comparison.rejected.iter().map(|one| &one.custom)) {
+            self.column(custom, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
+        }
+        let is_past = comparison.bugs.iter().any(|(bug, _)| bug.past().is_some());
+        for table in &comparison.tables {
+            let has_change = table.column(Column::Change).is_some();
+            for (column, custom) in &table.columns {
+                let expects = match column {
+                    Column::Change => Expects::Baseline,
+                    _ if is_kip || *column == Column::Before || *column == Column::With && is_past => Expects::Anything,
+                    _ if has_tables => Expects::Nothing,
+                    _ => continue,
+                };
+                let job = self.column(custom, expects, registry);
+                job.explained |= if is_brief && is_kip && !has_change { rows_of(table) } else { u64::MAX };
+                if *column == Column::Change {
+                    job.baseline = table.column(Column::With).or(Some(table.before())).cloned();
+                }
+            }
+        }
+        for table in comparison.bugs.iter().flat_map(|(_, tables)| tables) {
+            let is_known = self.jobs.iter().any(|job| job.fills(table.before()));
+            for (_, custom) in table.columns.iter().filter(|(column, _)| !is_known && *column != Column::Latest) {
+                self.column(custom, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
+            }
+        }
+        self.comparisons.push(comparison);
+    }
+
+    /// The job of a column. Designs with one name share it, and a row of the matrix keeps its pinned results.
+    fn column(&mut self, custom: &Custom, expects: Expects, registry: &Registry) -> &mut Job {
+        // The user's change can equal another column, and must still be judged against its baseline.
+        let is_enough = |job: &Job| match expects {
+            Expects::Nothing => true,
+            Expects::Baseline => false,
+            _ => job.expects != Expects::Nothing,
+        };
+        let at = self.jobs.iter().position(|job| job.fills(custom) && is_enough(job)).unwrap_or_else(|| {
+            let row =
+                registry.subjects().find(|row| expects == Expects::Anything && row.name() == custom.subject.name());
+            let as_row = |row: &Arc<dyn Subject>| Job { subject: Arc::clone(row), ..Job::new(custom, Expects::Matrix) };
+            self.jobs.push(row.map_or_else(|| Job::new(custom, expects), as_row));
+            self.jobs.len() - 1
+        });
+        let job = &mut self.jobs[at];
+        (job.is_named, job.custom) = (true, Some(custom.clone()));
+        job
+    }
+
+    /// The columns of the KIPs' tables within the user's own bounds. Their searches can end when all rows have failed.
+    pub(crate) fn columns(&self) -> Columns {
+        let mut all = Columns::new();
+        for comparison in &self.comparisons {
+            let has_rows = |table: &&Table| table.wording.is_some() && table.column(Column::Change).is_none();
+            for table in comparison.tables.iter().filter(|table| table.changes.is_some()).filter(has_rows) {
+                for (column, custom) in &table.columns {
+                    let rows: &mut Rows = all.entry(custom.subject.name().to_owned()).or_default();
+                    rows.shown |= rows_of(table);
+                    rows.has_others |= *column == Column::Before;
+                    rows.is_latest |= *column == Column::Latest;
+                }
+            }
+            // A rejected design has a row of its own.
+            all.retain(|name, _| comparison.rejected.iter().all(|one| one.custom.subject.name() != name));
+        }
+        all
+    }
+}
+
+/// The rows of a KIP's table, one bit each.
+fn rows_of(table: &Table) -> u64 {
+    let names = table.wording.into_iter().flat_map(|wording| &wording.properties);
+    names.map(|name| 1 << table.before().subject.find_property(name).expect("a row has a property")).sum()
 }

@@ -9,7 +9,7 @@ use fencepost_core::engine::limits::{Observer, Progress};
 use fencepost_core::engine::path::Indices;
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use super::plan::Item;
+use super::schedule::Item;
 
 /// Receives progress events from a check.
 pub trait Watcher: Sync {

@@ -14,8 +14,8 @@ use fencepost_core::engine::limits::{Cut, Progress};
 use fencepost_core::engine::runs::{Cost, Counted, Shortest};
 
 use super::Options;
-use super::plan::{Item, Results, collect};
 use super::progress::Watcher;
+use super::schedule::{Item, Results, collect};
 use super::verdict::Place;
 
 /// The settings of a distributed check.

@@ -1,7 +1,6 @@
 //! The check of a story. Its results take the place of a search's, so that every report treats both alike.
 
 use fencepost_core::engine::limits::{Cut, Limits};
-use fencepost_core::engine::plot::Run;
 use fencepost_core::engine::program;
 use fencepost_core::engine::runs::Shortest;
 use fencepost_core::registry::{Registry, Subject};
@@ -9,19 +8,15 @@ use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::{Value, json};
 
 use super::Options;
-use super::outcome::add_cause;
-use super::own::{Expected, OwnCheck};
-use super::plan::{Item, Results, collect};
-use super::verdict::Verdict;
+use super::outcome::{Run, add_cause};
+use super::own::Expected;
+use super::plan::Job;
+use super::schedule::{Item, Results, collect};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::story::{Impossible, Storyline, Timing, Told};
 
 /// The limit of each search that follows a pass.
 const VARIATION_STATES: u64 = 20_000;
-
-/// Properties that fail together. In a story, release 0.1.2 could check the first without the second.
-const TWINS: [[&str; 2]; 2] =
-    [["owner-commit-accepted", "held-partition-commit-accepted"], ["tombstone-removed", "idle-log-drops-tombstones"]];
 
 /// What a story's check adds to its verdicts.
 pub(crate) struct Telling {
@@ -38,8 +33,6 @@ pub(crate) struct Telling {
     pub(crate) is_stuck: bool,
     /// The file and the flags, as `show` and `explore` take them.
     pub(crate) arguments: String,
-    /// The ids of the properties whose violation the file accepts without naming it.
-    accepted: Vec<&'static str>,
     /// The properties that the story violates, one bit each, and the conditions that it has left.
     failed: u64,
     left: Vec<&'static str>,
@@ -65,22 +58,13 @@ pub(crate) struct Variation {
     pub(crate) is_undecided: bool,
 }
 
-/// Returns `None` unless the question has a story.
-pub(super) fn execute(check: &OwnCheck, options: &Options) -> Option<(Item, Results, Telling)> {
-    let (story, item) = (check.story.as_ref()?, check.item());
-    let subject = item.subject.as_ref();
-    let Told { played, impossible, limit, stall, mut warnings } = story.tell(subject, &options.limits);
+/// Plays the job's story.
+pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Telling) {
+    let check = job.own.as_ref().expect("the job has a question");
+    let (story, subject) = (check.story.as_ref().expect("it is a story"), item.subject.as_ref());
+    let Told { played, impossible, limit, stall, warnings } = story.tell(subject, &options.limits);
     let mut counted = played.counted.clone();
-    let unnamed = played.violations.iter().filter(|(index, _)| !check.expected.verdicts.contains_key(index));
-    let accepted = unnamed.filter(|(index, run)| is_newly_seen(check, story, **index, run));
-    let accepted: Vec<_> = accepted.map(|(index, _)| subject.properties()[*index].id).collect();
-    warnings.extend(
-        accepted
-            .iter()
-            .map(|id| format!("{} follows from an expected violation. Add it to `expect`.", subject.property_name(id))),
-    );
-    let is_expected =
-        |index: &usize| expects_failure(check, *index) || accepted.contains(&subject.properties()[*index].id);
+    let is_expected = |index: &usize| check.expected.verdicts.get(index).is_some_and(|one| one.is_failure());
     // A limit leaves the story undecided, unless it has already failed.
     if limit.is_some() && played.violations.keys().all(is_expected) {
         counted.cut = counted.cut.or(Some(Cut::States));
@@ -102,43 +86,17 @@ pub(super) fn execute(check: &OwnCheck, options: &Options) -> Option<(Item, Resu
         warnings,
         variations: Vec::new(),
         arguments: check.arguments.clone(),
-        accepted,
         failed: counted.failed,
         left: conditions.filter(|(bit, _)| counted.applied >> bit & 1 == 1).map(|(_, one)| one.outside).collect(),
     };
-    let results = collect(&item, options, counted, &run);
-    Some((item, results, telling))
-}
-
-fn expects_failure(check: &OwnCheck, property: usize) -> bool {
-    check.expected.verdicts.get(&property).is_some_and(|one| one.is_failure())
-}
-
-/// True for a consequence of an expected violation that release 0.1.2 did not see, so a stored file cannot name it.
-/// That is one of the [`TWINS`], or the effect of the high watermark that an in-sync follower learns after the last step.
-fn is_newly_seen(check: &OwnCheck, story: &Storyline, property: usize, run: &Run) -> bool {
-    let subject = check.custom.subject.as_ref();
-    let (id, shown) = (subject.properties()[property].id, subject.story(&run.path).expect("the run is valid"));
-    let since = |id: &str| shown.verdict(id).map(|violation| violation.since);
-    let Some(step) = since(id) else { return false };
-    let mut earlier = (0..subject.properties().len())
-        .filter(|index| expects_failure(check, *index))
-        .map(|index| subject.properties()[index].id)
-        .filter(|id| since(id).is_some_and(|since| since <= step));
-    let moves = subject.moves_on(&run.path);
-    let at_end = moves.get(run.starts.get(story.lines().count()).copied().unwrap_or(step)..step).unwrap_or_default();
-    let expires = at_end.iter().any(|one| one.verb == "expire" && !one.is_routine);
-    earlier.any(|named| expires || TWINS.contains(&[subject.property_name(named), subject.property_name(id)]))
+    (collect(item, options, counted, &run), telling)
 }
 
 impl Telling {
-    /// Compares the story's end with the expected one.
-    pub(super) fn judge(&self, expected: &Expected, is_cut: bool, verdicts: &mut [Verdict]) {
-        for verdict in verdicts.iter_mut().filter(|verdict| self.accepted.contains(&verdict.property.as_str())) {
-            verdict.accept();
-            verdict.steps.clear();
-        }
-        let difference = match (&self.limit, &self.impossible, expected.impossible) {
+    /// Says how the story's end differs from the expected one.
+    pub(super) fn difference(&self, expected: &Expected, run: &Run) -> Option<String> {
+        let is_cut = run.counted().cut.is_some();
+        Some(match (&self.limit, &self.impossible, expected.impossible) {
             (Some(limit), ..) => limit.text.clone(),
             (_, Some(Impossible { step, text, .. }), _) if self.is_stuck => {
                 format!("{text} If that is right, add `impossible: {step}` to `expect`.")
@@ -149,15 +107,13 @@ impl Telling {
             _ => match (&self.stall, expected.is_stuck) {
                 (Some(stall), false) => format!("{stall} If that is right, add `consumer: stuck` to `expect`."),
                 (None, true) if !is_cut => "the consumer is expected to be stuck at the end, but it is not".to_owned(),
-                _ => return,
+                _ => return None,
             },
-        };
-        verdicts[0].differences.insert(0, difference);
-        verdicts[0].as_expected = false;
+        })
     }
 
     /// A pass or a forbidden step says little about a ticket of an old release, unless the model has that bug.
-    pub(super) fn unknown_bugs(&self) -> Option<String> {
+    pub(crate) fn unknown_bugs(&self) -> Option<String> {
         let release = self.story.release()?;
         let denies = self.limit.is_none() && (self.failed == 0 || self.impossible.is_some());
         let note = format!("This model has only some of the bugs that `findings` lists for Kafka {release}.");

@@ -1,19 +1,21 @@
-//! Compares the results of the searches with the matrix, and builds the report.
+//! The lines of a report, and what the matrix says about a run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt;
 
 use fencepost_core::engine::limits::Cut;
-use fencepost_core::engine::protocol::Walks;
+use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::registry::Entry;
 use fencepost_fixtures::program::ledger::{Cause, Ledger};
+use indexmap::IndexMap;
 use serde::Serialize;
 
 use crate::matrix::{Matrix, Row};
 
 use super::Options;
-use super::plan::{Item, Results};
-use super::scope::Unviolated;
+use super::outcome::Run;
+use super::schedule::Decider;
+use super::spread::Spread;
 
 /// The expected or actual result of a property in one configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -93,13 +95,6 @@ impl Verdict {
     pub(crate) fn is_violation(&self) -> bool {
         matches!(self.found, Answer::FailsIn(_)) || !self.is_summary() && !self.differences.is_empty()
     }
-
-    /// Makes the actual result the expected one, for `--bless`.
-    pub(super) fn accept(&mut self) {
-        self.expected = self.found;
-        self.as_expected = true;
-        self.differences.clear();
-    }
 }
 
 /// A coverage problem: a label or property antecedent that is never reached, or whose coverage differs from the matrix.
@@ -157,6 +152,19 @@ pub struct Report {
 }
 
 impl Report {
+    pub(super) fn add(&mut self, run: &Run, spread: Option<&Spread>) {
+        let unique = run.counted().progress.unique;
+        self.unique += unique;
+        self.expected_collisions += match (spread, run.decider) {
+            (Some(spread), _) => spread.width.expected_collisions(unique),
+            // The symbolic searches compare whole states.
+            (None, Decider::Symbolic { .. } | Decider::Lean { .. }) => 0.0,
+            (None, _) => expected_collisions(unique),
+        };
+        self.cut |= run.results.cut().is_some() || matches!(run.summary().found, Answer::Cut(_));
+        self.verdicts.extend_from_slice(&run.judged.verdicts);
+    }
+
     /// A row of the matrix pins what its search covers, so its verdict is evidence enough.
     pub(crate) fn ledger(&self) -> Ledger {
         let mut ledger = Ledger::default();
@@ -171,195 +179,79 @@ impl Report {
 }
 
 /// Returns the expected number of collisions among n = `states` 64-bit fingerprints, which is n²/2⁶⁵.
-#[must_use]
-pub(crate) fn expected_collisions(states: u64) -> f64 {
+fn expected_collisions(states: u64) -> f64 {
     #[expect(clippy::cast_precision_loss, reason = "an estimate")]
     let states = states as f64;
     states * states / 2_f64.powi(65)
 }
 
-/// Compares each configuration's results with its row of the matrix.
-#[must_use]
-pub(crate) fn judge(items: &[Item], results: &[Results]) -> Report {
-    let mut report = Report::default();
-    for (item, results) in items.iter().zip(results) {
-        let unique = results.counted.as_ref().map_or(0, |counted| counted.progress.unique);
-        report.unique += unique;
-        report.expected_collisions += expected_collisions(unique);
-        report.verdicts.extend(count_verdict(item, results));
-        report.verdicts.extend(failure_verdicts(item, results));
-    }
-    report
-}
-
-fn count_verdict(item: &Item, results: &Results) -> Option<Verdict> {
-    let counted = results.counted.as_ref()?;
-    let properties = item.subject.properties();
-    let mut differences = Vec::new();
-    if item.row.as_ref().is_some_and(|row| row.simulated != item.subject.walks()) {
+/// One sentence for each way in which a run differs from its row, besides its violations.
+pub(super) fn differences(run: &Run, row: &Row) -> Vec<String> {
+    let (counted, mut differences) = (run.counted(), Vec::new());
+    if row.simulated != run.subject.walks() {
         differences.push("the matrix has other walks".to_owned());
     }
-    if let (Some(row), None) = (&item.row, counted.cut) {
-        let mut compare = |what: &str, expected: u64, found: u64| {
-            if expected != found {
-                differences.push(format!("{found} {what} instead of {expected}"));
+    if counted.cut.is_some() {
+        return differences;
+    }
+    let counts =
+        [("unique", row.unique, counted.progress.unique), ("generated", row.generated, counted.progress.generated)];
+    for (what, expected, found) in counts.into_iter().filter(|(_, expected, found)| expected != found) {
+        differences.push(format!("{found} {what} states instead of {expected}"));
+    }
+    for (index, property) in run.subject.properties().iter().enumerate() {
+        let (id, title) = (property.id, run.subject.property_title(property.id));
+        if row.fails.contains_key(id) && counted.failed >> index & 1 == 0 {
+            differences.push(format!("{title} is expected to fail, but no state violates it"));
+        }
+        match (row.vacuous.iter().any(|name| name == id), counted.applied >> index & 1 == 1) {
+            (false, false) => {
+                differences.push(format!("{title} is not exercised: no state has the situation that it describes"))
             }
-        };
-        compare("unique states", row.unique, counted.progress.unique);
-        compare("generated states", row.generated, counted.progress.generated);
-        for (index, property) in properties.iter().enumerate() {
-            let (id, title) = (property.id, item.subject.property_title(property.id));
-            let failed = counted.failed & (1 << index) != 0;
-            let applied = counted.applied & (1 << index) != 0;
-            if row.fails.contains_key(id) && !failed {
-                differences.push(format!("{title} is expected to fail, but no state violates it"));
-            }
-            match (row.vacuous.iter().any(|name| name == id), applied) {
-                (false, false) => {
-                    differences.push(format!("{title} is not exercised: no state has the situation that it describes"));
-                }
-                (true, true) => differences.push(format!("{title} is exercised, but the matrix says that it is not")),
-                _ => {}
-            }
+            (true, true) => differences.push(format!("{title} is exercised, but the matrix says that it is not")),
+            _ => {}
         }
     }
-    if let Some(event) = &counted.ignored {
-        differences.push(format!("a handler neither changes state nor sends a message: {event}"));
-    }
-    let some_fail = counted.failed != 0 || item.row.as_ref().is_some_and(|row| !row.fails.is_empty());
-    let found = counted.cut.map_or(Answer::Holds, Answer::Cut);
-    Some(Verdict {
-        configuration: item.subject.name().to_owned(),
-        property: if some_fail { "others" } else { "all" }.to_owned(),
-        statement: Unviolated::of(item.subject.as_ref(), counted).map(|rest| rest.caveat()).unwrap_or_default(),
-        expected: if item.row.is_some() { Answer::Holds } else { Answer::Unknown },
-        found,
-        as_expected: item.row.is_some() && found == Answer::Holds && differences.is_empty(),
-        differences,
-        ignored: counted.ignored.clone(),
-        path: None,
-        steps: Vec::new(),
-        unique: counted.progress.unique,
-        generated: counted.progress.generated,
-        depth: None,
-        simulated: item.subject.walks(),
-        seconds: counted.cost.seconds,
-        memory_bytes: counted.cost.memory_bytes,
-    })
-}
-
-fn failure_verdicts(item: &Item, results: &Results) -> Vec<Verdict> {
-    let properties = item.subject.properties();
-    let verdicts = results.shortest.iter().map(|(index, shortest)| {
-        let property = properties[*index];
-        let expected = match &item.row {
-            None => Answer::Unknown,
-            Some(row) => row.fails.get(property.id).map_or(Answer::Holds, |steps| Answer::FailsIn(*steps)),
-        };
-        let found = match (&shortest.path, shortest.cut) {
-            (Some(path), _) => Answer::FailsIn(path.steps() as u64),
-            (None, Some(cut)) => Answer::Cut(cut),
-            (None, None) => Answer::Holds,
-        };
-        let is_proven = results.counted.as_ref().is_some_and(|counted| counted.failed >> index & 1 == 1);
-        let differences = (is_proven && shortest.path.is_none()).then(|| {
-            let title = item.subject.property_title(property.id);
-            format!("{title} is violated, but the search was cut short before it had the counterexample")
-        });
-        Verdict {
-            configuration: item.subject.name().to_owned(),
-            property: property.id.to_owned(),
-            statement: property.statement.to_owned(),
-            expected,
-            found,
-            as_expected: expected == found,
-            differences: differences.into_iter().collect(),
-            ignored: None,
-            path: shortest.path.as_ref().map(ToString::to_string),
-            steps: results.narrated.get(index).cloned().unwrap_or_default(),
-            unique: shortest.progress.unique,
-            generated: shortest.progress.generated,
-            // The search measures depth in states, including the initial one. The report uses steps.
-            depth: item.subject.walks().is_none().then(|| shortest.progress.depth.saturating_sub(1)),
-            simulated: item.subject.walks(),
-            seconds: shortest.cost.seconds,
-            memory_bytes: shortest.cost.memory_bytes,
-        }
-    });
-    verdicts.collect()
+    differences
 }
 
 /// Converts a configuration's results into a row of the matrix.
-#[must_use]
-pub(crate) fn row(item: &Item, results: &Results) -> Option<Row> {
-    let counted = results.counted.as_ref()?;
-    let properties = item.subject.properties();
-    let fails = results.shortest.iter().filter_map(|(index, shortest)| {
-        let path = shortest.path.as_ref()?;
-        Some((properties[*index].id.to_owned(), path.steps() as u64))
-    });
+pub(super) fn row(run: &Run) -> Row {
+    let (counted, properties) = (run.counted(), run.subject.properties());
     let vacuous = properties.iter().enumerate().filter(|(index, _)| counted.applied & (1 << index) == 0);
-    Some(Row {
-        configuration: item.subject.name().to_owned(),
-        simulated: item.subject.walks(),
+    Row {
+        configuration: run.subject.name().to_owned(),
+        simulated: run.subject.walks(),
         unique: counted.progress.unique,
         generated: counted.progress.generated,
-        fails: fails.collect(),
+        fails: run.paths().map(|(_, id, path)| (id.to_owned(), path.steps() as u64)).collect(),
         vacuous: vacuous.map(|(_, property)| property.id.to_owned()).collect(),
-    })
-}
-
-/// Merges the coverage of all configurations. Returns each name in first-seen order, with true if any configuration
-/// reached it.
-fn reached<'a>(
-    of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>,
-    names_of: impl Fn(&Item, &Results) -> Vec<(&'static str, bool)>,
-) -> Vec<(&'static str, bool)> {
-    let mut order = Vec::new();
-    let mut met = BTreeMap::<&'static str, bool>::new();
-    for (item, results) in of_protocol {
-        for (name, reached) in names_of(item, results) {
-            if !met.contains_key(name) {
-                order.push(name);
-            }
-            *met.entry(name).or_default() |= reached;
-        }
     }
-    order.into_iter().map(|name| (name, met[name])).collect()
 }
 
-fn labels_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, bool)> {
-    let labels = if full { &results.full_labels } else { &results.smoke_labels };
-    let names = item.subject.label_names().iter().enumerate();
-    names
-        .map(|(index, name)| {
-            let met = labels.as_ref().and_then(|labels| labels.met.get(index)).copied();
-            (*name, met.unwrap_or(false))
-        })
-        .collect()
+/// The names that no configuration has reached, in the order in which they first appear.
+fn unmet(names: impl Iterator<Item = (&'static str, bool)>) -> Vec<String> {
+    let mut met = IndexMap::<_, bool>::new();
+    names.for_each(|(name, is_reached)| *met.entry(name).or_default() |= is_reached);
+    met.into_iter().filter(|(_, is_met)| !is_met).map(|(name, _)| name.to_owned()).collect()
 }
 
-fn antecedents_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, bool)> {
-    let counts = full || item.subject.tier() == fencepost_core::engine::protocol::Tier::Smoke;
-    let applied = if counts { results.counted.as_ref().map_or(0, |counted| counted.applied) } else { 0 };
-    let properties = item.subject.properties();
-    properties.iter().enumerate().map(|(index, property)| (property.id, applied & (1 << index) != 0)).collect()
+/// The labels that the default check does not reach, or with `full`, those that `check --all` does not.
+pub(super) fn unmet_labels<'a>(runs: impl Iterator<Item = &'a Run>, full: bool) -> Vec<String> {
+    unmet(runs.flat_map(|run| {
+        let labels = if full { &run.results.full_labels } else { &run.results.smoke_labels };
+        let is_met = |index: usize| labels.as_ref().is_some_and(|labels| labels.met.get(index) == Some(&true));
+        run.subject.label_names().iter().enumerate().map(move |(index, name)| (*name, is_met(index)))
+    }))
 }
 
-fn unmet(reached: Vec<(&'static str, bool)>) -> Vec<String> {
-    reached.into_iter().filter(|(_, met)| !met).map(|(name, _)| name.to_owned()).collect()
-}
-
-/// Returns the labels that the default check does not reach.
-pub(super) fn labels_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>) -> Vec<String> {
-    unmet(reached(of_protocol, |item, results| labels_met(item, results, false)))
-}
-
-/// Returns the properties that no smoke configuration exercises.
-pub(super) fn antecedents_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>) -> Vec<String> {
-    // The list must not depend on `--all`, which can add configurations with an optional property.
-    let smoke = of_protocol.filter(|(item, _)| item.subject.tier() == fencepost_core::engine::protocol::Tier::Smoke);
-    unmet(reached(smoke, |item, results| antecedents_met(item, results, false)))
+/// The properties that no smoke configuration exercises, or with `full`, none at all.
+pub(super) fn unmet_antecedents<'a>(runs: impl Iterator<Item = &'a Run>, full: bool) -> Vec<String> {
+    // The smoke list must not depend on `--all`, which can add configurations with an optional property.
+    unmet(runs.filter(|run| full || run.subject.tier() == Tier::Smoke).flat_map(|run| {
+        let properties = run.subject.properties().into_iter().enumerate();
+        properties.map(|(index, property)| (property.id, run.counted().applied >> index & 1 == 1))
+    }))
 }
 
 impl Dead {
@@ -369,7 +261,7 @@ impl Dead {
     pub(super) fn judge<'a>(
         entry: &Entry,
         matrix: &Matrix,
-        of_protocol: impl Iterator<Item = (&'a Item, &'a Results)> + Clone,
+        of_protocol: impl Iterator<Item = &'a Run> + Clone,
         options: &Options,
     ) -> Vec<Self> {
         let mut dead = Vec::new();
@@ -377,10 +269,10 @@ impl Dead {
             dead.push(Self { protocol: entry.name, message: format!("{}: {message}", entry.name), blessable });
         };
         if options.all {
-            for label in unmet(reached(of_protocol.clone(), |item, results| labels_met(item, results, true))) {
+            for label in unmet_labels(of_protocol.clone(), true) {
                 tell(format!("no step of any configuration has the label `{label}`"), false);
             }
-            for id in unmet(reached(of_protocol.clone(), |item, results| antecedents_met(item, results, true))) {
+            for id in unmet_antecedents(of_protocol.clone(), true) {
                 tell(format!("no configuration exercises {id}"), false);
             }
         }
@@ -397,8 +289,8 @@ impl Dead {
                 );
             }
         };
-        compare("label", &matrix.labels_beyond_smoke, labels_beyond_smoke(of_protocol.clone()));
-        compare("situation of", &matrix.antecedents_beyond_smoke, antecedents_beyond_smoke(of_protocol));
+        compare("label", &matrix.labels_beyond_smoke, unmet_labels(of_protocol.clone(), false));
+        compare("situation of", &matrix.antecedents_beyond_smoke, unmet_antecedents(of_protocol, false));
         dead
     }
 }

@@ -1,7 +1,5 @@
 //! `fencepost-model check`.
 
-use std::cell::LazyCell;
-use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -10,34 +8,33 @@ use fencepost_core::engine::distributed::fingerprint::Width;
 use fencepost_core::engine::distributed::hosts;
 use fencepost_core::engine::distributed::team::Team;
 use fencepost_core::engine::distributed::watch::ENGINE_QUEUE;
-use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::engine::state_space::StateSpace;
 use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question};
-use fencepost_core::registry::{Entry, Registry, Subject, matches};
+use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::program::Outputs;
 use fencepost_fixtures::program::ledger::Conclusion;
-use indexmap::IndexSet;
 
 use super::checkout;
-use crate::check::outcome::{Outcome, Run};
+use crate::check::outcome::Outcome;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
-use crate::check::plan::{Engine, Method};
+use crate::check::plan::{Expects, FEW, Job, Plan};
+use crate::check::schedule::Engine;
 use crate::check::spread::Spread;
-use crate::check::{self, CheckError, Options};
+use crate::check::{Checker, Options};
 use crate::embedded::Starter;
 use crate::error::CliError;
 use crate::matrix::Matrix;
 use crate::output::announcer::Announcer;
 use crate::output::reports::Reports;
 use crate::question_file;
-use crate::render::check::summary::{Summary, View};
-use crate::render::check::{ci, table};
+use crate::render::check::ci;
+use crate::render::check::summary::Summary;
 use crate::request::expectations::with_causes;
-use crate::request::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
-use crate::request::named_bugs::{NamedBugs, Wanted};
+use crate::request::limits::{LimitArgs, threads};
 use crate::request::overrides::Overrides;
-use crate::request::{columns, question_files};
+use crate::request::plan::{Printed, Request};
+use crate::request::question_files;
 use crate::terminal::{print, warn};
 
 /// Arguments of `check`.
@@ -47,6 +44,7 @@ use crate::terminal::{print, warn};
 Examples:
   fencepost-model check KIP-279                                    # before the KIP, with it, and in Kafka today
   fencepost-model check KIP-279 --set preferred=1                  # the same within your own bounds
+  fencepost-model check KIP-279 --rule KIP-320=applied             # with a column for your change
   fencepost-model check stories/kip-279                            # a story
   fencepost-model check                                            # the default configurations
   fencepost-model check --all                                      # the large ones too
@@ -78,17 +76,15 @@ pub(super) struct Arguments {
     /// The search to use
     #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"], help_heading = "Advanced", hide_short_help = true)]
     engine: Engine,
-    /// Output format [default: summary on a terminal and for a KIP, a Jira id or a story, otherwise table]
-    #[arg(long, value_enum, help_heading = "Reports")]
-    format: Option<Format>,
+    /// Output format
+    #[arg(long, value_enum, default_value = "summary", help_heading = "Reports")]
+    format: Format,
     /// In the summary, also list the bounds, the properties that hold, all absent faults and the assumptions
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
     /// In a KIP's summary, also check the designs that it did not take, each with its source's reason and our analysis
     #[arg(long, help_heading = "Reports")]
     alternatives: bool,
-    #[arg(skip)]
-    bugs: NamedBugs,
     /// Write a report for test dashboards to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     junit: Option<PathBuf>,
@@ -143,7 +139,7 @@ pub(super) struct Arguments {
     matrix: Option<PathBuf>,
 }
 
-#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum Format {
     /// What was found, in words
     Summary,
@@ -152,195 +148,131 @@ enum Format {
 }
 
 impl Arguments {
+    /// Returns `None` if the flags ask for a listing instead of a check.
     pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
+        if self.print_schema {
+            print(format!("{:#}\n", question_file::schema(registry)?))?;
+            return Ok(None);
+        }
         let is_file = |argument: &mut String| question_files::is_question(argument, registry);
         let files: Vec<_> = self.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.overrides.files.extend(files);
-        let Self { verbose, alternatives, format, junit, markdown, overrides, .. } = &self;
-        let has_report = self.report.is_some() || junit.is_some() || markdown.is_some();
-        let shows_more = *verbose || self.list || matches!(format, Some(Format::Table));
-        let is_brief = !has_report && !shows_more && overrides.files.is_empty();
-        let changes = overrides.applied_to(Question::default(), self.walks());
-        let wanted = Wanted { changes, is_single: self.print_config, is_brief, alternatives: *alternatives };
-        self.bugs = NamedBugs::expand(&mut self.globs, &wanted, registry)
-            .inspect_err(|error| Reports::replace_earlier(&error.to_string()))?;
-        run(&self, registry)
+        if self.list || self.print_config {
+            let jobs = self.plan(registry)?.jobs;
+            if self.list { list(&jobs) } else { self.print_file(&jobs, registry) }?;
+            return Ok(None);
+        }
+        let directory = self.matrix.clone().or_else(|| Some(checkout(registry)?.join("model/matrix")));
+        let matrices =
+            directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
+        let questions = self.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
+        let mut outputs = Outputs::reading(questions.chain(self.hosts.clone()).chain(matrices));
+        let reports = Reports::claim([&self.report, &self.junit, &self.markdown].map(Option::as_deref), &mut outputs)?;
+        let outcome = self.plan(registry).and_then(|plan| self.check(plan, directory.as_deref(), &reports, registry));
+        let outcome = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
+        let summary = Summary::new(&outcome, self.verbose, self.alternatives);
+        let printed = print(if self.format == Format::Summary { summary.text() } else { summary.table() });
+        let saved = reports.write([&|| outcome.json(), &|| ci::junit(&summary), &|| ci::markdown(&summary)]);
+        if !outcome.plan.is_whole && !outcome.plan.not_run.is_empty() {
+            warn(&format!(
+                "large configurations that match but were not run: {}; add --all",
+                outcome.plan.not_run.len()
+            ));
+        }
+        saved?;
+        printed?;
+        Ok(Some(outcome.conclusion()))
     }
 
-    fn changes_question(&self) -> bool {
-        self.overrides.change_keys() || self.walks.is_some() || self.print_config
-    }
-
-    fn walks(&self) -> Option<Walks> {
-        self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth })
-    }
-
-    fn prints_summary(&self) -> bool {
-        let usual = std::io::stdout().is_terminal() || self.bugs.has_past_bug();
-        self.format.map_or(usual, |format| matches!(format, Format::Summary))
-    }
-
-    /// Splits the arguments into globs over the registered configurations and the user's own configurations.
-    fn select(&self, registry: &Registry) -> Result<Selected, CliError> {
-        let changed = self.changes_question();
-        let (rows, compared): (Vec<_>, Vec<_>) = self.bugs.compared.iter().partition(|name| is_row(name, registry));
-        let mut globs: Vec<_> = rows.into_iter().cloned().collect();
-        let mut names: Vec<_> = self.bugs.single.iter().map(String::as_str).collect();
-        let arguments = self.globs.iter().map(|argument| registry.unaliased(argument));
-        let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
-        let mut assumptions = IndexSet::new();
-        let expand = |argument: &str| {
-            if is_name(argument) {
-                return vec![argument.to_owned()];
-            }
-            let expanded = registry.expand_releases(argument, self.all);
-            assumptions.extend(expanded.assumptions);
-            [expanded.globs, expanded.names].concat()
+    fn plan(&self, registry: &Registry) -> Result<Plan, CliError> {
+        let has_report = self.report.is_some() || self.junit.is_some() || self.markdown.is_some();
+        let printed = match self.format {
+            _ if self.print_config => Printed::File,
+            _ if self.list => Printed::Verdicts,
+            Format::Summary if !has_report && !self.verbose => Printed::Brief,
+            Format::Table if self.markdown.is_none() => Printed::Verdicts,
+            _ => Printed::Tables,
         };
-        let arguments: Vec<_> = arguments.flat_map(expand).collect();
-        for argument in &arguments {
-            // `select` would look for similar names, which takes longer than many a check.
-            if is_name(argument) && !registry.subjects().any(|subject| matches(argument, subject.name())) {
-                names.push(argument.as_str());
-                continue;
-            }
-            registry.select(std::slice::from_ref(argument)).map_err(CheckError::from)?;
-            // A flag that changes nothing leaves a configuration its expected verdicts.
-            let is_idle = || is_row(argument, registry) && !self.overrides.change(argument, self.walks(), registry);
-            if !changed || !self.print_config && is_idle() {
-                globs.push(argument.clone());
-            } else if is_row(argument, registry) {
-                names.push(argument.as_str());
-            } else {
-                return Err(CliError::Usage(NEEDS_NAME));
-            }
+        let walks = self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth });
+        let Self { globs: arguments, overrides, alternatives, .. } = self;
+        Request {
+            arguments,
+            overrides,
+            walks,
+            all: self.all || self.list,
+            alternatives: *alternatives,
+            printed,
+            registry,
         }
-        let compared: Vec<_> = compared.into_iter().map(String::as_str).collect();
-        let mut own = Overrides::default().checks(&compared, None, registry)?;
-        own.extend(self.overrides.checks(&names, self.walks(), registry).map_err(|error| match error {
-            CliError::Unknown(unknown) => CheckError::from(unknown).into(),
-            other => other,
-        })?);
-        if changed && own.is_empty() && globs.is_empty() {
-            return Err(CliError::Usage(NEEDS_NAME));
-        }
-        assumptions.extend(own.iter().filter_map(|check| check.custom.assumptions.clone()));
-        Ok(Selected { globs, own, assumptions: assumptions.into_iter().collect() })
+        .plan()
     }
-}
 
-fn is_row(name: &str, registry: &Registry) -> bool {
-    registry.subjects().any(|subject| subject.name() == name)
-}
-
-struct Selected {
-    globs: Vec<String>,
-    own: Vec<OwnCheck>,
-    /// What the models of the named releases assume.
-    assumptions: Vec<String>,
-}
-
-const NEEDS_NAME: &str =
-    "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
-
-/// Returns `None` if the flags ask for a listing instead of a check.
-fn run(args: &Arguments, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
-    if args.print_schema {
-        print(format!("{:#}\n", question_file::schema(registry)?))?;
-        return Ok(None);
-    }
-    let directory = args.matrix.clone().or_else(|| Some(checkout(registry)?.join("model/matrix")));
-    let matrices =
-        directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
-    let questions = args.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
-    let mut outputs = Outputs::reading(questions.chain(args.hosts.clone()).chain(matrices));
-    let runs = !args.list && !args.print_config;
-    let paths = [&args.report, &args.junit, &args.markdown].map(|path| if runs { path.as_deref() } else { None });
-    let reports = Reports::claim(paths, &mut outputs)?;
-    let outcome = check(args, registry, directory.as_deref(), &reports);
-    let Some((outcome, view)) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?
-    else {
-        return Ok(None);
-    };
-    let are_stories = args.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
-    // Only a summary explains its counterexamples, which takes further experiments.
-    let summary = LazyCell::new(|| Summary::new(&outcome, &view, registry, program()));
-    let printed = print(if args.prints_summary() || are_stories {
-        summary.text()
-    } else {
-        let names_files = outcome.conclusion().exit_code() != 0 && outcome.runs.iter().any(|run| run.file.is_some());
-        table::of_outcome(&outcome, program()) + &if names_files { summary.failed_files() } else { String::new() }
-    });
-    let saved = reports.write([&|| outcome.json(), &|| ci::junit(&summary), &|| ci::markdown(&summary)]);
-    if !args.globs.is_empty() && !outcome.not_run.is_empty() {
-        warn(&format!("large configurations that match but were not run: {}; add --all", outcome.not_run.len()));
-    }
-    saved?;
-    printed?;
-    Ok(Some(outcome.conclusion()))
-}
-
-/// Returns `None` if the flags ask for a listing instead of a check.
-fn check(
-    args: &Arguments,
-    registry: &Registry,
-    directory: Option<&Path>,
-    reports: &Reports,
-) -> Result<Option<(Outcome, View)>, CliError> {
-    let Selected { globs, own, assumptions } = args.select(registry)?;
-    if args.list {
-        return list(&globs, &own, registry).map(|()| None);
-    }
-    if args.print_config {
-        let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
-        let (expected, _) = with_causes(check, registry, &args.limits.without_signals());
+    fn print_file(&self, jobs: &[Job], registry: &Registry) -> Result<(), CliError> {
+        let [Job { own: Some(check), .. }] = jobs else {
+            return Err(CliError::Usage("--print-config takes one configuration"));
+        };
+        let (expected, _) = with_causes(check, registry, &self.limits.without_signals());
         // A story keeps its comments if it is built in, or if there is nothing to fill in.
         let is_final = |file: &Path| !file.exists() || file.is_file() && expected.causes == check.expected.causes;
-        print(match (&check.story, &check.file) {
-            (Some(_), Some(file)) if !args.overrides.change_keys() && is_final(file) => question_files::contents(file)?,
+        Ok(print(match (&check.story, &check.file) {
+            (Some(_), Some(file)) if !self.overrides.change_keys() && is_final(file) => question_files::contents(file)?,
             (Some(story), _) => question_file::print_story(story, &check.custom, &expected),
             (None, Some(_)) => question_file::print(&check.given, &expected, registry)?,
             (None, None) => new_file(check, expected, registry)?,
-        })?;
-        return Ok(None);
+        })?)
     }
-    if args.alternatives && !args.bugs.has_past_bug() {
-        warn("--alternatives has an effect only with the name of a KIP, and without --rule");
-    }
-    if args.all && globs.is_empty() && !own.is_empty() {
-        warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
-    }
-    let is_spread = args.workers.is_some() || args.hosts.is_some();
-    if is_spread || args.engine != Engine::Auto {
-        if own.iter().any(|check| check.story.is_some()) {
-            warn("a story has a search of its own, which runs on one thread");
+
+    fn check(
+        &self,
+        plan: Plan,
+        directory: Option<&Path>,
+        reports: &Reports,
+        registry: &Registry,
+    ) -> Result<Outcome, CliError> {
+        if self.alternatives && plan.comparisons.iter().all(|one| one.kip.is_none()) {
+            warn("--alternatives has an effect only with the name of a KIP");
         }
-        for check in own.iter().filter(|check| check.story.is_none()) {
-            check_engine(check.custom.subject.as_ref(), args.engine, is_spread)?;
+        if self.all && plan.jobs.iter().all(|job| job.expects != Expects::Matrix) {
+            warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
         }
+        let is_spread = self.workers.is_some() || self.hosts.is_some();
+        let own = plan.jobs.iter().filter(|job| job.expects != Expects::Matrix && job.is_judged());
+        for job in own.filter(|_| is_spread || self.engine != Engine::Auto) {
+            match job.own.as_ref().and_then(|own| own.story.as_ref()) {
+                Some(_) => warn("a story has a search of its own, which runs on one thread"),
+                None => check_engine(job.subject.as_ref(), self.engine, is_spread)?,
+            }
+        }
+        if self.bless && matches!(self.engine, Engine::Symbolic | Engine::Lean) {
+            return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine"));
+        }
+        if self.bless && directory.is_none() {
+            return Err(CliError::Usage("outside a fencepost checkout, --bless requires --matrix DIR"));
+        }
+        let options = &Options {
+            all: self.all,
+            threads: threads(self.threads),
+            bless: self.bless,
+            matrix: directory.map(PathBuf::from).unwrap_or_default(),
+            limits: self.limits.limits(),
+            spread: spread(self)?,
+        };
+        let (is_summary, columns) = (self.format == Format::Summary, plan.columns());
+        let checker = Checker {
+            registry,
+            options,
+            engine: self.engine,
+            matrix_of: &|entry| match directory {
+                Some(directory) => Ok(Matrix::read(directory, entry.name)?.with_later_properties(entry.model())),
+                None => Ok(Matrix::embedded(entry.model())),
+            },
+            watcher: &|jobs| {
+                Box::new(Announcer::new(jobs, reports, options, is_summary && !self.verbose, columns.clone()))
+            },
+            explains: if is_summary || self.junit.is_some() || self.markdown.is_some() { usize::MAX } else { FEW },
+        };
+        Ok(checker.run(plan)?)
     }
-    if args.bless && matches!(args.engine, Engine::Symbolic | Engine::Lean) {
-        return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine"));
-    }
-    if args.bless && directory.is_none() {
-        return Err(CliError::Usage("outside a fencepost checkout, --bless requires --matrix DIR"));
-    }
-    let options = Options {
-        globs,
-        all: args.all,
-        threads: threads(args.threads),
-        bless: args.bless,
-        matrix: directory.map(PathBuf::from).unwrap_or_default(),
-        limits: args.limits.limits(),
-        spread: spread(args)?,
-    };
-    let (mut outcome, mut view) = search(args, &options, &own, registry, directory, reports)?;
-    (view.verbose, view.alternatives) = (args.verbose, args.alternatives);
-    if args.prints_summary() || args.markdown.is_some() {
-        view.further = columns::missing(&view, &outcome, &options, args.engine, registry)?;
-    }
-    outcome.assumptions = assumptions;
-    Ok(Some((outcome, view)))
 }
 
 /// Unlike a user's file, a new one gets its release in full, and shows how to expect something.
@@ -352,59 +284,6 @@ fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Re
     expected.verdicts.extend(example.map(|property| (property, verdict)));
     let base = Question::parse(registry.resolve(&check.given.base)?.name())?.base;
     Ok(question_file::print(&Question { base, ..check.given.clone() }, &expected, registry)?)
-}
-
-/// Runs the searches, and judges their causes.
-fn search(
-    args: &Arguments,
-    options: &Options,
-    own: &[OwnCheck],
-    registry: &Registry,
-    directory: Option<&Path>,
-    reports: &Reports,
-) -> Result<(Outcome, View), CliError> {
-    let Arguments { bugs, engine, verbose, .. } = args;
-    let columns = bugs.columns(registry)?;
-    let matrix = |entry: &Entry| match directory {
-        Some(directory) => Ok(Matrix::read(directory, entry.name)?.with_later_properties(entry.model())),
-        None => Ok(Matrix::embedded(entry.model())),
-    };
-    let search = |only_rows: bool| {
-        let is_brief = args.prints_summary() && !verbose;
-        let watcher = Announcer::new(reports.clone(), options.bless, is_brief, bugs.compared.clone(), columns.clone());
-        let reports = reports.clone();
-        let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
-        let method = Method { engine: *engine, columns: only_rows.then_some(&columns) };
-        let mut outcome = check::against(registry, options, method, own, &watcher, &matrix)?;
-        // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
-        drop(watchdog);
-        outcome.attribute(registry, &|configuration, property| bugs.shows_cause(configuration, property));
-        for check in own {
-            check.judge_causes(&mut outcome, registry, &options.limits);
-            // The columns of a bug's table have the program's own rules, and the bug is their evidence.
-            if check.file.is_some() || bugs.compared.iter().all(|name| name != check.custom.subject.name()) {
-                check.require_effects(&mut outcome, registry, &options.limits);
-            }
-        }
-        let view = bugs.judge(&mut outcome, registry);
-        Ok::<_, CliError>((outcome, view))
-    };
-    let (mut outcome, view) = search(bugs.prints_only_rows())?;
-    // If the rows fail for other causes, a longer violation of another property can still show the bug.
-    let may_hide_bug = |run: &Run| {
-        run.ended_at_rows
-            && columns[run.subject.name()].has_others
-            && outcome.runs.iter().any(|other| other.protocol == run.protocol && other.missing_evidence.is_some())
-    };
-    if outcome.runs.iter().any(may_hide_bug) {
-        if !outcome.report.cut {
-            return search(false);
-        }
-        // The limit leaves it open whether these bounds show the bug.
-        let tables = outcome.runs.iter_mut().filter(|run| columns.contains_key(run.subject.name()));
-        tables.for_each(|run| run.missing_evidence = None);
-    }
-    Ok((outcome, view))
 }
 
 /// Warns if another search than the chosen one will run.
@@ -464,10 +343,8 @@ fn quiet_connections() {
     }));
 }
 
-fn list(globs: &[String], own: &[OwnCheck], registry: &Registry) -> Result<(), CliError> {
-    let only_own = globs.is_empty() && !own.is_empty();
-    let registered = if only_own { Vec::new() } else { registry.select(globs).map_err(CheckError::from)? };
-    for subject in registered.iter().chain(own.iter().map(|check| &check.custom.subject)) {
+fn list(jobs: &[Job]) -> Result<(), CliError> {
+    for Job { subject, .. } in jobs {
         let tier = match subject.tier() {
             Tier::Smoke => "smoke",
             Tier::Full => "full",

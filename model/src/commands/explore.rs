@@ -10,23 +10,23 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 
 use super::gallery::Questions;
-use crate::request::limits::{LimitArgs, Watchdog, threads};
-use crate::request::overrides::Overrides;
-use crate::request::own_steps::OwnSteps;
-use crate::request::question_files::{files_in, is_question};
-use crate::request::scenario::{Request, Scenario};
-use crate::request::selection::{self, Search, Selection, without_stored_results};
-use crate::error::CliError;
-use crate::request::{advice, cell};
-use crate::terminal::{print, warn};
 use crate::cause::Lab;
+use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::OwnPages;
 use crate::explorer::proxy::View;
 use crate::explorer::{address, backend, search, server};
 use crate::render::steps::{counted, first_violations};
 use crate::render::trace;
+use crate::request::limits::{LimitArgs, Watchdog, threads};
+use crate::request::overrides::Overrides;
+use crate::request::own_steps::OwnSteps;
+use crate::request::question_files::{files_in, is_question};
+use crate::request::scenario::{Request, Scenario};
+use crate::request::selection::{self, Search, Selection, without_stored_results};
+use crate::request::{advice, cell};
 use crate::route::{Column, Proposal};
+use crate::terminal::{print, warn};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]

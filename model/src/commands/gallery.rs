@@ -11,23 +11,23 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{Registry, Subject, UnknownName, matches};
 use fencepost_fixtures::program::{OutputFolder, counted};
 
-use crate::request::limits::{CUT_SHORT, LimitArgs};
-use crate::request::overrides::Overrides;
-use crate::request::question_files::is_question;
-use crate::request::scenario::Scenario;
-use crate::request::selection::{Search, modelled, without_stored_results};
-use crate::error::CliError;
-use crate::terminal::{print, warn};
 use crate::cause::{Lab, harm_rank};
 use crate::check::own::OwnCheck;
 use crate::check::scope::Unviolated;
+use crate::error::CliError;
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
 use crate::explorer::own::{OwnPages, PlainRun};
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
 use crate::render::check::scope;
+use crate::request::limits::{CUT_SHORT, LimitArgs};
+use crate::request::overrides::Overrides;
+use crate::request::question_files::is_question;
+use crate::request::scenario::Scenario;
+use crate::request::selection::{Search, modelled, without_stored_results};
 use crate::route::{Proposal, bugs_named};
 use crate::story::Storyline;
+use crate::terminal::{print, warn};
 
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
 

@@ -59,7 +59,7 @@ enum Command {
     /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
     ///
     /// The name of a KIP or a Jira issue compares the designs with and without its fix, also within your own bounds.
-    /// With --rule, it stands only for the design before that fix.
+    /// With --rule, its table gains a column for your change, and any other question one for its baseline.
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated, or if it has
     /// neither a fault nor client activity, such as a write.

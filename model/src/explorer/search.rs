@@ -18,8 +18,8 @@ use serde::{Deserialize, Serialize};
 
 use super::backend::{exit_with_input, spawn};
 use crate::check::Options;
-use crate::check::plan::{Item, execute};
 use crate::check::progress::Watcher;
+use crate::check::schedule::{Item, execute};
 use crate::check::scope::{Standing, Unviolated};
 use crate::matrix::Matrix;
 
@@ -79,8 +79,8 @@ pub(crate) fn run(subject: Arc<dyn Subject>, limits: Limits, threads: usize) {
     exit_with_input();
     let weight = Matrix::embedded(subject.model()).row(subject.name()).map_or(u64::MAX, |row| row.unique);
     let items = [Item { protocol: subject.model(), subject, row: None, weight }];
-    let (globs, matrix) = (Vec::new(), PathBuf::new());
-    let options = Options { globs, all: false, threads, bless: false, matrix, limits, spread: None };
+    let matrix = PathBuf::new();
+    let options = Options { all: false, threads, bless: false, matrix, limits, spread: None };
     let (subject, results) = (items[0].subject.as_ref(), execute(&items, &options, false, &Sender).remove(0));
     let counted = results.counted.as_ref().expect("every configuration is counted");
     send(&Event::Progress(counted.progress));

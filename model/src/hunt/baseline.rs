@@ -200,7 +200,7 @@ impl Hunt<'_> {
         Ok(None)
     }
 
-    /// A violation with this cause that this side's hunt has found, or to which a stored path leads under its pins.
+    /// A violation with this cause that this side's hunt has found, or to which a stored path leads, with or without the pins.
     fn elsewhere(&self, cause: &Cause, case: &Case) -> Option<Case> {
         let (own, finding) = (name(cause, case), cause.reported_finding());
         let paths = self.stored.iter().filter(|one| one.about == own || finding.is_some_and(|it| it.name == one.about));
@@ -208,12 +208,14 @@ impl Hunt<'_> {
         let harms = cause.finding().into_iter().flat_map(|finding| finding.properties);
         let harms: Vec<_> = harms.filter_map(|id| self.design.subject.find_property(id).ok()).collect();
         let mut replayed = paths.flat_map(|stored| {
-            let questions = self.bounds_of(&self.own_bounds(stored), &stored.custom);
+            let bounds = self.own_bounds(stored);
+            let pinned = self.bounds_of(&bounds, &stored.custom).into_iter().map(|(question, _)| question);
+            let mut questions = pinned.chain([Question { bounds: bounds.0, ..self.question.clone() }]);
             let properties = [&[stored.property], &harms[..]].concat();
             let case = |question: &Question, property: &usize| {
                 self.lab.case(question.clone(), *property, stored.script.as_ref()?)
             };
-            questions.iter().find_map(|(question, _)| properties.iter().find_map(|property| case(question, property)))
+            questions.find_map(|question| properties.iter().find_map(|property| case(&question, property)))
         });
         let has_cause = |other: &Case| cause.repair().is_none_or(|fix| !self.lab.survives(other, [&fix]));
         self.shown(&own).map(|entry| entry.case).or_else(|| replayed.find(has_cause))

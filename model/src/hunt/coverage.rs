@@ -20,7 +20,7 @@ use super::searches::Searched;
 use crate::cause::Case;
 use crate::check::scope::{Unviolated, idleness};
 use crate::render::check::scope;
-use crate::render::check::table::grouped;
+use crate::render::text::grouped;
 
 /// The work so far.
 #[derive(Default)]

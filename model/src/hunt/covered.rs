@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::coverage::{Coverage, Size, StoredPaths};
 use crate::render::check::scope;
-use crate::render::check::table::grouped;
+use crate::render::text::grouped;
 use crate::render::text::{first_of, wrapped};
 
 impl Coverage {

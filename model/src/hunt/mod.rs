@@ -16,6 +16,7 @@
 //! | `triage` | one entry per cause |
 //! | `naming` | the cause that the report gives each entry |
 //! | `baseline` | what the user's change fixes and adds |
+//! | `costs` | the harm of that change that no property names |
 //! | `untested` | the user's faults and rules that had no effect |
 //! | `permitted` | the loss that a setting permits |
 //! | `stalls` | endless work |
@@ -25,6 +26,7 @@
 
 mod baseline;
 mod boundaries;
+mod costs;
 mod coverage;
 mod covered;
 mod enlarged;
@@ -139,6 +141,7 @@ pub(crate) struct Outcome {
     pub(crate) entries: Vec<Entry>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
     pub(crate) fixed: Vec<Entry>,
+    cost: Option<costs::Cost>,
     pub(crate) coverage: Coverage,
     /// If nothing else fails the hunt, a sentence for each of the user's keys that had no effect.
     untested: Vec<String>,
@@ -178,7 +181,7 @@ impl Outcome {
     }
 
     fn enter(&self, ledger: &mut Ledger) {
-        let has_failure = self.entries.iter().any(|entry| self.fails(entry));
+        let has_failure = self.cost.is_some() || self.entries.iter().any(|entry| self.fails(entry));
         // A limit costs only its own hunt, so the others still need their evidence.
         let is_explained = has_failure || self.has_found_wanted || self.cut.is_some();
         ledger.require(&self.label.name, is_explained || self.coverage.has_evidence && self.untested.is_empty(), || {
@@ -189,7 +192,9 @@ impl Outcome {
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });
         self.cut.iter().for_each(|_| ledger.mark(Cause::Lost));
-        self.entries.iter().filter(|entry| self.fails(entry)).for_each(|_| ledger.mark(Cause::Unexpected));
+        if has_failure {
+            ledger.mark(Cause::Unexpected);
+        }
     }
 
     /// A permitted loss is a violation only for a user who has dropped the conditions.
@@ -399,7 +404,9 @@ impl<'a> Hunt<'a> {
             let work = self.work();
             Coverage::new(&self, &work.ladder, &work.tally)
         };
+        let is_whole = is_safe && !has_found_wanted && cut.is_none();
         let mut outcome = Outcome {
+            cost: is_whole.then(|| self.cost(&entries, self.options.effort.unwrap_or(start.elapsed()))).flatten(),
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             wanted: self.wanted.clone(),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),

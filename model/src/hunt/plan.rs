@@ -78,6 +78,7 @@ pub(super) struct Plan {
     pub(super) large: Vec<Change>,
     pub(super) probes: Vec<Change>,
     pub(super) long_probes: Vec<Change>,
+    pub(super) compared: Vec<String>,
     sized_by: Vec<String>,
     /// For a pinned `KEY=VALUE`, the change without which that value has no effect.
     raises: IndexMap<String, Change>,

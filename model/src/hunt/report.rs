@@ -4,14 +4,16 @@ use std::fmt::Write;
 
 use fencepost_core::engine::fair::Stall;
 use fencepost_core::engine::program;
+use fencepost_fixtures::program::escape_markdown;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
 use super::baseline::{Effect, Presence};
+use super::costs::Cost;
 use super::{Entry, Label, Outcome, conclusion};
 use crate::cause::{Case, Cause, Length, rejected_in};
 use crate::check::verdict::Answer;
-use crate::render::check::markdown::{code_block, escaped, page, row};
+use crate::render::check::markdown::{code_block, page, row};
 use crate::render::check::scope::{self, assumptions};
 use crate::render::steps::counted;
 use crate::render::text::{aligned, covered, hanging, numbered, paragraph};
@@ -50,7 +52,8 @@ pub(crate) fn result(outcomes: &[Outcome]) -> String {
 /// The number of bugs on which the change has this effect.
 fn count(outcome: &Outcome, effect: Effect) -> usize {
     let all = outcome.entries.iter().chain(&outcome.fixed);
-    all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none()).count()
+    let costs = usize::from(effect == Effect::Added && outcome.cost.is_some());
+    costs + all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none()).count()
 }
 
 /// The numbers of known bugs, of causes that are not known, and of permitted losses in the design.
@@ -99,7 +102,7 @@ fn totals(outcome: &Outcome) -> String {
         _ if failing().any(|entry| outcome.refuses(entry)) => {
             ". The file is unconditional, so it refuses a loss that its settings permit.".to_owned()
         }
-        _ if failing().any(Entry::is_added) || failing().next().is_none() => String::new(),
+        _ if outcome.cost.is_some() || failing().any(Entry::is_added) || failing().next().is_none() => String::new(),
         _ if !failing().any(Entry::is_new) => ". To accept known causes, add --fail-on new.".to_owned(),
         _ if outcome.is_changed => ". A violation has no known cause.".to_owned(),
         _ => String::new(),
@@ -136,10 +139,13 @@ fn findings(outcome: &Outcome, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     let (shown, hidden): (Vec<_>, Vec<_>) = outcome.entries.iter().partition(|entry| is_shown(entry));
     let mut rows = vec![["", "", &outcome.variant, "with the change"].map(str::to_owned).to_vec()];
     rows.extend(outcome.fixed.iter().filter_map(|entry| cells(entry, true)));
+    let cost = |_| ["added", "a cost", "PASS", "FAIL"].map(str::to_owned).to_vec();
+    rows.extend(outcome.cost.iter().map(cost));
     rows.extend(shown.iter().filter_map(|entry| cells(entry, false)));
     let others = format!("{} (--verbose)", with_noun(hidden.len(), "known cause(s)"));
     rows.extend((!hidden.is_empty()).then(|| vec![Effect::Unchanged.to_string(), others]));
     let mut out = if outcome.is_changed && rows.len() > 1 { format!("\n{}", aligned(&rows)) } else { String::new() };
+    out.extend(outcome.cost.iter().map(told).map(|(title, details)| format!("\nFAIL  {title}\n{details}")));
     for entry in shown {
         let word = if outcome.fails(entry) { "FAIL  " } else { "KNOWN " };
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
@@ -151,6 +157,14 @@ fn findings(outcome: &Outcome, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     out
 }
 
+/// A cost's title, and its events.
+fn told(Cost { configuration, harmful }: &Cost) -> (String, String) {
+    let harm = harmful.harm.to_string().replace("the release", "the baseline");
+    let why = paragraph("The baseline avoids that after the same events, in every order of its own steps.");
+    let details = format!("{}{why}  {} explore {configuration}\n", numbered(&harmful.events), program());
+    (format!("Added: the design {harm}, {}", harmful.timing), details)
+}
+
 /// An entry's row: the effect, its name, and its result without and with the change.
 fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
     let (compared, fails) = (entry.compared.as_ref()?, |case: &Case| format!("FAIL, {}", counted(case.path.steps())));
@@ -160,9 +174,7 @@ fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
         Presence::Absent => "PASS".to_owned(),
         Presence::NotFound(_) | Presence::Undecided(_) => "not found".to_owned(),
     };
-    let report = entry.cause().limit().and_then(|limit| Some(limit.report.as_ref()?.name.clone()));
-    let known = entry.cause().reported_finding().map(|one| one.name.to_owned()).or(report);
-    let name = known.or_else(|| entry.diagnosis.known_name()).unwrap_or_else(|| entry.diagnosis.property.to_owned());
+    let name = entry.diagnosis.label().unwrap_or_else(|| entry.diagnosis.property.to_owned());
     let [without, with] = if is_of_baseline { [fails(&entry.case), other] } else { [other, fails(&entry.case)] };
     Some(vec![compared.effect.to_string(), name, without, with])
 }
@@ -243,7 +255,9 @@ fn description(entry: &Entry) -> String {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),
         _ if entry.effect() == Some(Effect::Fixed) => None,
-        _ => cause.repair().map(|repair| format!("It disappears {repair}.{}", repair.warning())),
+        _ => cause
+            .repair()
+            .map(|fix| fix.harm().map_or_else(|| format!("It disappears {fix}."), |_| "No safe fix is known.".into())),
     });
     let rejected = rejected_in(&case.custom).pop().filter(|_| entry.is_added() && entry.diagnosis.known().is_none());
     sentences.extend(rejected.map(|(_, flaw)| format!("A KIP rejected this design. {flaw}")));
@@ -289,6 +303,9 @@ pub(crate) fn json(outcomes: &[Outcome]) -> String {
             "summary": headline(outcome),
             "baseline": outcome.is_changed.then_some(&outcome.variant),
             "fixed": outcome.fixed.iter().map(|entry| verdict(entry, false)).collect::<Vec<_>>(),
+            "cost": outcome.cost.as_ref().map(|cost| {
+                json!({"configuration": cost.configuration, "harm": told(cost).0, "events": cost.harmful.events})
+            }),
             "coverage": outcome.coverage,
             "warnings": outcome.coverage.warnings,
             "cut": outcome.cut.is_some(),
@@ -330,6 +347,11 @@ pub(crate) fn junit(outcomes: &[Outcome]) -> String {
             };
             status.set_message(title(entry)).set_description(details(outcome, entry));
             suite.add_test_case(TestCase::new(entry.name(), status));
+        }
+        for (title, details) in outcome.cost.iter().map(told) {
+            let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
+            status.set_message(title).set_description(details);
+            suite.add_test_case(TestCase::new("cost", status));
         }
         for entry in &outcome.fixed {
             let is_fixed = entry.effect() == Some(Effect::Fixed);
@@ -384,10 +406,19 @@ pub(crate) fn markdown(outcomes: &[Outcome]) -> String {
         sections.extend(outcome.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
         let told =
             findings(outcome, &|entry| is_notable(outcome, entry) || !outcome.is_changed && outcome.fails(entry));
-        let section =
-            format!("### {}\n\n{}\n{}\n", escaped(&heading(label)), escaped(&headline(outcome)), code_block(&told));
+        let section = format!(
+            "### {}\n\n{}\n{}\n",
+            escape_markdown(&heading(label)),
+            escape_markdown(&headline(outcome)),
+            code_block(&told)
+        );
         sections.extend((!told.is_empty()).then_some(section));
-        sections.extend(covered.warnings.iter().map(|one| format!("- {}: {}\n\n", escaped(&label.name), escaped(one))));
+        sections.extend(
+            covered
+                .warnings
+                .iter()
+                .map(|one| format!("- {}: {}\n\n", escape_markdown(&label.name), escape_markdown(one))),
+        );
         let _ = writeln!(folded, "{}", text(outcome, true));
     }
     page(&format!("Hunt: {result}{warned}"), &rows, sections, &folded)

@@ -2,7 +2,6 @@
 
 use std::io::IsTerminal;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::Progress;
@@ -10,31 +9,26 @@ use fencepost_core::engine::path::Indices;
 use serde_json::json;
 
 use super::reports::Reports;
+use crate::check::Options;
 use crate::check::outcome::PERHAPS_FEWER;
-use crate::check::plan::Item;
+use crate::check::plan::{Expects, Job};
 use crate::check::progress::{Bars, Periodic, Watcher};
 use crate::check::rows::Columns;
+use crate::check::schedule::Item;
 use crate::check::verdict::Answer;
+use crate::request::limits::{CUT_SHORT, Watchdog};
 
 /// A check that ends sooner than this leaves its violations to the summary.
 const PATIENCE: Duration = Duration::from_secs(5);
 
 /// Shows the progress on standard error.
-pub(crate) enum Display {
+enum Display {
     Terminal(Bars),
     Log(Periodic),
 }
 
 impl Display {
-    pub(crate) fn start() -> Self {
-        if std::io::stderr().is_terminal() {
-            Self::Terminal(Bars::default())
-        } else {
-            Self::Log(Periodic::since(Instant::now()))
-        }
-    }
-
-    pub(crate) fn watcher(&self) -> &dyn Watcher {
+    fn watcher(&self) -> &dyn Watcher {
         match self {
             Self::Terminal(bars) => bars,
             Self::Log(lines) => lines,
@@ -46,8 +40,9 @@ impl Display {
 pub(crate) struct Announcer {
     display: Display,
     reports: Reports,
-    blessing: bool,
-    /// The configurations that a bug's name has selected. Without a row, they have no unexpected violation.
+    /// True if no violation is unexpected, because the matrix is rewritten, or the searches decide nothing.
+    is_silent: bool,
+    /// The columns of the bugs' tables. Without a row, their violations are not known to be unexpected.
     compared: Vec<String>,
     /// Those with the user's own bounds. Their failing rows are news, although they fail no check.
     columns: Columns,
@@ -56,34 +51,35 @@ pub(crate) struct Announcer {
     start: Instant,
     waiting: Mutex<Vec<String>>,
     /// True if only one configuration runs. Otherwise the violations that the matrix expects would hide the others.
-    single: AtomicBool,
+    is_single: bool,
+    _watchdog: Watchdog,
 }
 
 impl Announcer {
-    pub(crate) fn new(
-        reports: Reports,
-        blessing: bool,
-        is_brief: bool,
-        compared: Vec<String>,
-        columns: Columns,
-    ) -> Self {
+    pub(crate) fn new(jobs: &[Job], reports: &Reports, options: &Options, is_brief: bool, columns: Columns) -> Self {
+        let compared = jobs.iter().filter(|job| matches!(job.expects, Expects::Anything | Expects::Baseline));
+        let (on_exit, start) = (reports.clone(), Instant::now());
         Self {
-            display: Display::start(),
-            reports,
-            blessing,
-            compared,
+            display: if std::io::stderr().is_terminal() {
+                Display::Terminal(Bars::default())
+            } else {
+                Display::Log(Periodic::since(start))
+            },
+            reports: reports.clone(),
+            is_silent: options.bless || !jobs.iter().any(Job::is_judged),
+            compared: compared.map(|job| job.subject.name().to_owned()).collect(),
             columns,
             is_brief,
-            start: Instant::now(),
+            start,
             waiting: Mutex::default(),
-            single: AtomicBool::new(false),
+            is_single: jobs.len() == 1,
+            _watchdog: Watchdog::start(&options.limits, move |message| on_exit.fail(message, CUT_SHORT)),
         }
     }
 }
 
 impl Watcher for Announcer {
     fn begin(&self, items: &[Item]) {
-        self.single.store(items.len() == 1, Ordering::Relaxed);
         self.display.watcher().begin(items);
     }
 
@@ -121,7 +117,7 @@ impl Announcer {
         let (title, configuration) = (subject.property_title(property.id), subject.name());
         let caveat = if is_sampled { PERHAPS_FEWER } else { "" };
         let brief = format!("found: {title} fails in {steps} steps{caveat} in {configuration}");
-        if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
+        if self.is_silent || is_expected && !self.is_single {
             if is_row {
                 self.say_later(brief);
             }

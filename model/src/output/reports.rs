@@ -7,7 +7,6 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use fencepost_core::engine::program;
 use fencepost_fixtures::program::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
 use serde_json::Value;
 
@@ -79,7 +78,7 @@ impl Reports {
     /// Ends the reports with this error. They keep the violations found so far.
     pub(crate) fn fail(&self, message: &str, exit_code: u8) {
         let found = self.found();
-        if let Err(error) = self.write_texts(&ci::failure(program(), message, exit_code, &found)) {
+        if let Err(error) = self.write_texts(&ci::failure(message, exit_code, &found)) {
             warn(&error.to_string());
         }
     }
@@ -92,7 +91,7 @@ impl Reports {
         if self.paths.iter().all(Option::is_none) {
             return Ok(());
         }
-        let texts = ci::failure(program(), UNFINISHED, CUT_SHORT, found);
+        let texts = ci::failure(UNFINISHED, CUT_SHORT, found);
         self.write_each(&|index, path| write_interim_report(path, &texts[index]))
     }
 

@@ -9,15 +9,16 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
-use fencepost_core::registry::{self, Registry};
 use fencepost_fixtures::program::{OutputFolder, printable};
 
 use crate::cause::{Diagnosis, Lab, Length, Repair, repaired};
 use crate::check::outcome::Outcome;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
-use crate::check::plan::Method;
+use crate::check::plan::Plan;
 use crate::check::progress::Nothing;
+use crate::check::schedule::Engine;
 use crate::check::verdict::Answer;
 use crate::check::{self, Options};
 use crate::error::CliError;
@@ -107,9 +108,8 @@ struct Draft {
 
 impl<'a> Checker<'a> {
     pub(crate) fn new(registry: &'a Registry, threads: usize, limits: Limits) -> Self {
-        let (globs, matrix) = (Vec::new(), Path::new("").to_owned());
         let limits = Limits { states: Some(MOST_STATES), ..limits };
-        let options = Options { globs, all: false, threads, bless: false, matrix, limits, spread: None };
+        let options = Options { all: false, threads, bless: false, matrix: PathBuf::new(), limits, spread: None };
         Self { registry, options, cut: Cell::default() }
     }
 
@@ -122,6 +122,7 @@ impl<'a> Checker<'a> {
     /// Returns the file, and why it is no regression test although its cause has a fix.
     fn file_for(&self, entry: &Entry, origin: &str) -> Result<(String, Option<String>), CliError> {
         let (name, fix) = (entry.diagnosis.name_in_file().unwrap_or_else(|| entry.name()), entry.cause().repair());
+        let fix = fix.filter(|fix| fix.harm().is_none());
         let mut plain = Draft::of(entry);
         // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
         plain.expected.verdicts.insert(entry.case.property, ExpectedVerdict::NotViolated);
@@ -157,7 +158,6 @@ impl<'a> Checker<'a> {
         let lines = [
             Some(flaw.clone().unwrap_or(claim)),
             entry.diagnosis.words(Length::Long),
-            fix.as_ref().map(|fix| fix.warning().trim().to_owned()).filter(|warning| !warning.is_empty()),
             (!others.is_empty())
                 .then(|| format!("Unlike the hunted design, it runs {}, for other causes.", others.join(" and "))),
         ];
@@ -174,21 +174,21 @@ impl<'a> Checker<'a> {
             if outcome.conclusion().exit_code() == 0 {
                 return Ok(draft);
             }
-            let run = &outcome.runs[0];
+            let run = &outcome.runs()[0];
             // The fix can prevent a fault, and the least bounds need not reach every rule of the design.
-            if !run.idle_keys.is_empty() {
-                draft.expected.untested.extend_from_slice(&run.idle_keys);
+            if !run.judged.idle_keys.is_empty() {
+                draft.expected.untested.extend_from_slice(&run.judged.idle_keys);
                 continue;
             }
-            if run.missing_evidence.is_some() {
+            if run.judged.untested.is_some() {
                 let old = draft.expected.verdicts.insert(entry.case.property, ExpectedVerdict::NotExercised);
                 if old == Some(ExpectedVerdict::NotExercised) {
                     return Err("it tests nothing with that fix".to_owned());
                 }
                 continue;
             }
-            let unexpected = outcome.unexpected(run).filter_map(|verdict| run.causes.get(&*verdict.property));
-            for other in unexpected.chain(&run.refused_causes) {
+            let unexpected = run.unexpected().filter_map(|verdict| run.causes.get(&*verdict.property));
+            for other in unexpected.chain(&run.judged.refused_causes) {
                 self.accommodate(entry, &mut draft, other, fix)?;
                 // A fix can remove the other violations too.
                 if draft.fixes.len() > before.0 {
@@ -213,7 +213,10 @@ impl<'a> Checker<'a> {
         if fix.is_some() && other.name() == entry.name() {
             return Err("other steps have the same cause even with that fix".to_owned());
         }
-        if let Some(repair) = other.cause.repair().filter(|repair| !draft.fixes.contains(repair) && Some(repair) != fix)
+        if let Some(repair) = other
+            .cause
+            .repair()
+            .filter(|repair| !draft.fixes.contains(repair) && Some(repair) != fix && repair.harm().is_none())
         {
             let mut with = draft.clone();
             with.fixes.push(repair);
@@ -272,15 +275,18 @@ impl<'a> Checker<'a> {
         if let Some(cut) = options.limits.stopped() {
             return Err(self.cut_short(cut));
         }
-        let own = self.read(draft, fix).map_err(|error| error.to_string())?;
-        let (own, matrix) = (std::slice::from_ref(&own), |entry: &registry::Entry| Ok(Matrix::embedded(entry.model())));
-        let outcome = check::against(self.registry, options, Method::default(), own, &Nothing, &matrix);
-        let mut outcome = outcome.map_err(|error| error.to_string())?;
-        if !outcome.report.cut {
-            outcome.attribute(self.registry, &|_, _| names_causes);
-            own[0].judge_causes(&mut outcome, self.registry, &options.limits);
-            own[0].require_effects(&mut outcome, self.registry, &options.limits);
-        }
+        let mut plan = Plan::default();
+        plan.add_question(self.read(draft, fix).map_err(|error| error.to_string())?, None);
+        plan.jobs[0].explained = if names_causes { u64::MAX } else { 0 };
+        let checker = check::Checker {
+            registry: self.registry,
+            options,
+            engine: Engine::Auto,
+            matrix_of: &|_| Ok(Matrix::default()),
+            watcher: &|_| Box::new(Nothing),
+            explains: 0,
+        };
+        let outcome = checker.run(plan).map_err(|error| error.to_string())?;
         if !outcome.report.cut {
             return Ok(outcome);
         }

@@ -4,7 +4,6 @@ pub(crate) mod bug;
 pub(crate) mod check;
 pub(crate) mod edits;
 pub(crate) mod file_name;
-pub(crate) mod length;
 pub(crate) mod saved;
 pub(crate) mod scenario;
 pub mod show;

@@ -71,3 +71,9 @@ pub(crate) fn covered(texts: &[String; 2]) -> String {
     let lines = ["Covered:     ", "Not covered: "].into_iter().zip(texts).filter(|(_, text)| !text.is_empty());
     lines.map(|(start, text)| hanging(start, text)).collect()
 }
+
+/// Formats a number with thousands separators, as in `128,883`.
+#[must_use]
+pub(crate) fn grouped(number: u64) -> String {
+    indicatif::HumanCount(number).to_string()
+}

@@ -2,13 +2,12 @@
 
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
-use strum::VariantArray;
 
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
 use super::selection::{Search, known, modelled};
 use crate::error::CliError;
-use crate::route::{BugTable, Column, Comparison, label};
+use crate::route::{Column, Comparison};
 use crate::terminal::warn;
 
 /// The configuration of the cell that a bug's name and a property select in the table of `check`. Without a column, that is
@@ -21,7 +20,7 @@ pub(crate) fn configuration(
     registry: &Registry,
 ) -> Result<Option<String>, CliError> {
     let is_bug = (violates.is_some() || column.is_some()) && !known(name, registry).is_empty();
-    let kip = if is_bug { Comparison::of(name, &Question::default(), false, registry)? } else { None };
+    let kip = if is_bug { Comparison::of_kip(name, &Question::default(), false, registry)? } else { None };
     let Some(kip) = kip else {
         let Some(column) = column else { return Ok(None) };
         let design = of_bug(name, column, registry)?;
@@ -30,16 +29,18 @@ pub(crate) fn configuration(
         }
         return Ok(Some(design));
     };
+    let name_of =
+        |table: usize, column| kip.tables[table].column(column).expect("a KIP has it").subject.name().to_owned();
     if let (None, Some(column)) = (violates, column) {
-        let design = &kip.promises[0].columns[column as usize];
-        warn(&format!("--column {column} of {} is {design}", kip.kip));
-        return Ok(Some(design.clone()));
+        let design = name_of(0, column);
+        warn(&format!("--column {column} of {} is {design}", kip.name));
+        return Ok(Some(design));
     }
     let mut rows = Vec::new();
-    for (table, promise) in kip.promises.iter().enumerate() {
-        let subject = registry.resolve(&promise.columns[0])?;
+    let rows_of = |table: usize| kip.tables[table].wording.into_iter().flat_map(|wording| &wording.properties);
+    for (table, subject) in kip.tables.iter().map(|table| &table.before().subject).enumerate() {
         let index = violates.and_then(|property| subject.find_property(property).ok());
-        let is_row = |index: &usize| promise.wording.has_row(subject.property_name(subject.properties()[*index].id));
+        let is_row = |index: &usize| rows_of(table).any(|row| subject.find_property(row) == Ok(*index));
         rows.extend(index.map(|index| (!is_row(&index), table, index)));
     }
     let found = rows.into_iter().min();
@@ -48,14 +49,13 @@ pub(crate) fn configuration(
         if found.is_some() {
             return Ok(None);
         }
-        let rows = kip.promises.iter().flat_map(|promise| &promise.wording.properties);
-        let rows: String = rows.flat_map(|name| ["\n  ", name, ": ", label(name)]).collect();
+        let rows: String = (0..kip.tables.len()).flat_map(rows_of).flat_map(|name| ["\n  ", name]).collect();
         let problem = format!("there is no property `{}`", violates.unwrap_or_default());
-        return Err(CliError::Invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
+        return Err(CliError::Invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.name)));
     };
-    let (columns, changes) = (&kip.promises[table].columns, overrides.applied_to(Question::default(), None));
+    let changes = overrides.applied_to(Question::default(), None);
     let fails = |column: &Column| {
-        let question = Question::parse(&columns[*column as usize]).map(|own| overrides.applied_to(own, None));
+        let question = Question::parse(&name_of(table, *column)).map(|own| overrides.applied_to(own, None));
         question.and_then(|question| registry.customize(&question)).is_ok_and(|custom| {
             let (counted, _) = Search::start(limits).count(custom.subject.as_ref(), Some(property));
             counted.cut.is_some() || counted.failed >> property & 1 == 1
@@ -63,18 +63,19 @@ pub(crate) fn configuration(
     };
     // With the KIP's own bounds, every row fails before it. A rule always changes that design.
     let may_differ = column.is_none() && overrides.change_keys() && changes.rules.is_empty();
-    let first = Column::VARIANTS.iter().copied().filter(|_| may_differ).find(fails);
+    let first = [Column::Before, Column::With, Column::Latest].into_iter().filter(|_| may_differ).find(fails);
     if let Some(later) = first.filter(|column| *column != Column::Before) {
-        warn(&format!("the property does not fail before {}, so this is --column {later}", kip.kip));
+        warn(&format!("the property does not fail before {}, so this is --column {later}", kip.name));
     }
-    Ok(Some(columns[column.or(first).unwrap_or(Column::Before) as usize].clone()))
+    Ok(Some(name_of(table, column.or(first).unwrap_or(Column::Before))))
 }
 
 /// The configuration in a column of the table of a bug that is no KIP with a comparison.
 fn of_bug(name: &str, column: Column, registry: &Registry) -> Result<String, CliError> {
     let bug = modelled(name, known(name, registry), registry)?.into_iter().next();
     let bug = bug.ok_or(CliError::Usage("--column needs the name of a KIP, a Jira issue or a finding"))?;
-    let table = BugTable::of(bug, name, &Question::default(), registry)?;
+    let tables = Comparison::of_bug(bug, name, &Question::default(), registry)?.tables;
     let why = if column == Column::With { "no rule of its model fixes it" } else { "that model lacks its bounds" };
-    table.column(column).cloned().ok_or_else(|| CliError::Invalid(format!("{name} has no column `{column}`: {why}")))
+    let design = tables[0].column(column).map(|custom| custom.subject.name().to_owned());
+    design.ok_or_else(|| CliError::Invalid(format!("{name} has no column `{column}`: {why}")))
 }

@@ -2,14 +2,12 @@
 
 pub(crate) mod advice;
 pub(crate) mod cell;
-pub(crate) mod columns;
-pub(crate) mod confirmation;
 pub(crate) mod expectations;
 pub(crate) mod hunted;
 pub(crate) mod limits;
-pub(crate) mod named_bugs;
 pub(crate) mod overrides;
 pub(crate) mod own_steps;
+pub(crate) mod plan;
 pub(crate) mod question_files;
 pub(crate) mod scenario;
 pub(crate) mod selection;

@@ -146,7 +146,7 @@ impl Overrides {
             design: wording::design(&given, &custom, &self.set, registry),
             note: wording::meaning_of(&file.configuration, registry),
             story,
-            arguments: if can_repeat { self.with_file(path) } else { String::new() },
+            arguments: if can_repeat { self.after(&path.display().to_string()) } else { String::new() },
             custom,
             given,
         })
@@ -157,8 +157,9 @@ impl Overrides {
         keys.chain(self.unconditional.then(|| "--unconditional".to_owned()))
     }
 
-    fn with_file(&self, file: &Path) -> String {
-        let mut words = vec![quoted(&file.display().to_string())];
+    /// An argument with these flags, as another command takes them.
+    pub(crate) fn after(&self, argument: &str) -> String {
+        let mut words = vec![quoted(argument)];
         for (flag, pairs) in [("--set", &self.set), ("--rule", &self.rule)] {
             words.extend(pairs.iter().map(|(key, value)| format!("{flag} {}", quoted(&format!("{key}={value}")))));
         }

@@ -17,8 +17,6 @@ pub(crate) struct Designs {
     pub(crate) kips: IndexMap<String, Kip>,
     /// The designs that the KIPs discussed, by our names for them.
     pub(super) proposals: IndexMap<String, Proposal>,
-    /// The words for a property in a table's row, by its name.
-    labels: IndexMap<String, String>,
     /// The bounds and the path of a bug's trace, if the steps of its example do not show it in its release.
     pub(super) exported: IndexMap<String, [String; 2]>,
     /// The configuration, the property and the path of a bug's text and page, if its example stops before the harm.
@@ -29,6 +27,8 @@ pub(crate) struct Designs {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Kip {
+    /// What it achieves, as the words after its name.
+    pub(crate) achieves: String,
     /// Configurations of the design before the KIP, each with what it shows.
     pub(super) promises: IndexMap<String, Wording>,
     /// Base configurations, each with the rules that its alternatives change.
@@ -51,12 +51,6 @@ pub(crate) struct Wording {
     pub(crate) properties: Vec<String>,
 }
 
-impl Wording {
-    pub(crate) fn has_row(&self, property: &str) -> bool {
-        self.properties.iter().any(|name| name == property)
-    }
-}
-
 /// A row of the overview.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -74,11 +68,6 @@ pub(crate) fn designs() -> &'static Designs {
         yaml::from_str(include_str!("../../designs.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });
     &DESIGNS
-}
-
-/// The words for the property with this name in a table's row. A property without any keeps its name.
-pub(crate) fn label(property: &str) -> &str {
-    designs().labels.get(property).map_or(property, String::as_str)
 }
 
 /// A bug's releases, and what fixed it. A finding has the releases on which a run of Kafka showed it.

@@ -4,18 +4,16 @@
 //! |---|---|
 //! | `named` | one bug's title, fix and runs |
 //! | `traced` | the run that its traces record |
-//! | `table` | the configurations of one bug's comparison |
 //! | `designs` | the overview and the KIPs' comparisons, from `model/designs.yaml` |
-//! | `kip` | the configurations of one KIP's comparison |
+//! | `comparison` | the tables of a KIP or a bug |
 //! | `proposal` | the names of the designs that the KIPs discussed |
 //! | `nouns` | the words for the bounds |
 
+mod comparison;
 mod designs;
-mod kip;
 mod named;
 mod nouns;
 mod proposal;
-mod table;
 mod traced;
 
 use fencepost_core::engine::keys::text;
@@ -29,13 +27,12 @@ use fencepost_core::registry::{Registry, Subject, variant_of_release};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
 
-pub(crate) use self::designs::{Design, designs, label, releases_and_fix};
-pub(crate) use self::kip::{Column, Comparison, Promise, Rejected, changed};
+pub(crate) use self::comparison::{Column, Comparison, Rejected, Table};
+pub(crate) use self::designs::{Design, designs, releases_and_fix};
 use self::named::past_bug_of;
 pub(crate) use self::named::{BugRun, NamedBug, Violation};
 pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
 pub(crate) use self::proposal::Proposal;
-pub(crate) use self::table::BugTable;
 use crate::bugs::Known;
 use crate::cause::{Diagnosis, Mistake, Told};
 

@@ -9,14 +9,13 @@ use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Shortest;
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::custom::{Question, QuestionError};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{Registry, Subject, variant_of_release};
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::designs;
 use crate::bugs::{Known, counterexample};
-use crate::cause::{Cause, Diagnosis, Repair, repaired};
+use crate::cause::{Cause, Diagnosis, Repair};
 
 /// A bug that a model shows. Building it runs no search.
 #[derive(Clone, Debug)]
@@ -98,13 +97,7 @@ impl NamedBug {
 
     /// Its fix, unless that rule adds a worse bug. Such a rule only serves to recognise the cause.
     pub(crate) fn safe_fix(&self) -> Option<&Repair> {
-        self.fix.as_ref().filter(|fix| fix.warning().is_empty())
-    }
-
-    /// The full name of the configuration `buggy` with this bug's fix, if it has a safe one.
-    pub(crate) fn with_fix(&self, buggy: &str, registry: &Registry) -> Result<Option<String>, QuestionError> {
-        let Some(fix) = self.safe_fix() else { return Ok(None) };
-        Ok(Some(registry.customize(&repaired(&Question::parse(buggy)?, [fix]))?.subject.name().to_owned()))
+        self.fix.as_ref().filter(|fix| fix.harm().is_none())
     }
 
     /// True if the diagnosis names this bug.

@@ -150,7 +150,7 @@ fn ctrl_c_in_one_process_stops_all_processes() {
             Running::of(
                 Command::new(env!("CARGO_BIN_EXE_fencepost-model"))
                     .args(["check", "fencing/assignment-epoch-owned/three-targets", "--process", &process.to_string()])
-                    .arg("--hosts")
+                    .args(["--format=table", "--hosts"])
                     .arg(&hosts),
             )
         })

@@ -25,7 +25,7 @@ fn a_wrong_word_or_file_leads_to_the_right_one() {
         ("check stories", "stories/kip-279 "),
         ("show no-elr", "+no-elr/last-replica-standing"),
         ("show lost-ack --violates data-loss", "properties replication"),
-        ("show KIP-101 --violates data-loss", "follower-log-is-prefix: a follower's log is a prefix"),
+        ("show KIP-101 --violates data-loss", "has these rows:\n  "),
         ("check q.yaml", "properties fencing"),
     ] {
         expect(&folder, arguments, 2, &[advice]);

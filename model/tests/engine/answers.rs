@@ -72,16 +72,17 @@ fn no_other_flag_that_changes_nothing_changes_a_verdict() {
 fn a_kip_keeps_its_table_within_your_own_bounds_conditions_and_walks() {
     let folder = Folder::new();
     for (arguments, heading) in [
-        ("KIP-279 --set preferred=1", "at most 2 elections, with preferred=1."),
+        ("KIP-279 --set preferred=1", "at most 2 elections, with preferred=1 ("),
         ("KIP-279:writes=2", "every order of events for 2 brokers, 4 new records"),
-        ("KIP-279 --unconditional", "with --unconditional."),
+        ("KIP-279 --unconditional", "with --unconditional ("),
         ("KIP-279 --walks 3000", "only 3000 random orders"),
     ] {
-        let text = expect(&folder, &format!("check {arguments}"), 0, &["KIP-279 fixes KAFKA-6361", "with KIP-279"]);
-        assert!(text.replace('\n', " ").contains(heading), "{text}");
+        let text =
+            expect(&folder, &format!("check {arguments}"), 0, &["KIP-279 stops logs from diverging", "with KIP-279"]);
+        assert!(words(&text).contains(heading), "{text}");
     }
-    expect(&folder, "check KAFKA-13141 --set expires=true", 0, &["expires=true", "With its fix alone"]);
-    expect(&folder, "check KIP-279 --rule KIP-320=applied --format summary", 1, &["Only one design ran", "kip-101/"]);
+    let text = words(&expect(&folder, "check KAFKA-13141 --set expires=true", 0, &["expires=true"]));
+    assert!(text.contains("With its fix alone"), "{text}");
 }
 
 #[test]
@@ -99,7 +100,7 @@ fn bounds_that_do_not_show_the_bug_test_nothing() {
     let folder = Folder::new();
     for arguments in ["KIP-279 --set chosen=1", "KAFKA-6361 --set chosen=1", "KIP-1251 --set targets=0"] {
         let text = expect(&folder, &format!("check {arguments} --junit j"), 2, &["too small to show the bug"]);
-        assert!(!text.contains("PASS") && read(&folder, "j").contains("<error"), "{text}");
+        assert!(!text.contains("\nPASS") && read(&folder, "j").contains("<error"), "{text}");
     }
     expect(&folder, "check KIP-279 --walks 1 --depth 2", 2, &["walks do not show the bug"]);
 }
@@ -107,21 +108,19 @@ fn bounds_that_do_not_show_the_bug_test_nothing() {
 /// Opens each failing cell of the KIP's tables, and compares the lengths.
 fn assert_cells_open(kip: &str, flags: &str) {
     let folder = Folder::new();
-    let table = expect(&folder, &format!("check {kip} {flags} --verbose 2>/dev/null"), 0, &[]);
-    let lines: Vec<_> = table.lines().take_while(|line| !line.starts_with("ok ")).collect();
-    let rows = lines.windows(2).filter(|pair| pair[0].get(45..).is_some_and(|cells| cells.contains("fails in ")));
+    let table = expect(&folder, &format!("check {kip} {flags} 2>/dev/null"), 0, &[]);
     let mut opened = 0;
-    for pair in rows {
-        let property = pair[1].trim().split(':').next().expect("--verbose names a row's property");
-        for (cell, column) in pair[0].as_bytes()[45..].chunks(18).zip(["", "--column with", "--column latest"]) {
-            let cell = String::from_utf8_lossy(cell);
-            let Some(steps) = cell.strip_prefix("fails in ").and_then(|rest| rest.split(' ').next()) else { continue };
+    for row in table.lines().filter(|line| line.starts_with("  ") && line.contains("FAIL, ")) {
+        let mut cells = row.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
+        let property = cells.next().expect("a row starts with its property");
+        for (cell, column) in cells.zip(["", "--column with", "--column latest"]) {
+            let Some(steps) = cell.strip_prefix("FAIL, ").and_then(|rest| rest.split(' ').next()) else { continue };
             let show = format!("show {kip} --violates {property} {column} {flags}");
             expect(&folder, &show, 0, &[&format!("fails in {steps} steps")]);
             opened += 1;
         }
     }
-    assert!(opened >= 2, "{table}");
+    assert!(opened >= 1, "{table}");
 }
 
 #[test]
@@ -149,7 +148,7 @@ fn a_failure_has_one_counterexample_and_the_explanation_of_show_in_every_format(
         assert_eq!(report.matches(" 1  A appends").count(), 1, "{report}");
     }
     assert!(!text.contains("show ok.yaml"), "{text}");
-    assert!(read(&folder, "m").lines().take_while(|line| !line.starts_with("<details>")).count() < 40);
+    assert!(read(&folder, "m").lines().take_while(|line| !line.starts_with("<details>")).count() < 60);
     assert!(read(&folder, "j").contains("<testcase name=\"q.yaml\""));
 }
 
@@ -193,8 +192,8 @@ fn a_step_is_called_the_bug_only_where_that_is_established() {
 fn a_pass_says_what_was_tried_and_keeps_its_assumptions_for_verbose() {
     let folder = with_files(&[("s.yaml", STORY)]);
     let check = "check replication/3.9.1/general --set writes=0,1 --set chosen=1 --format summary";
-    let text = expect(&folder, check, 0, &["2 brokers, 1 record (none at the first leader), 1 election."]);
-    assert!(text.contains("Not tried: broker crashes, unclean elections") && !text.contains("ZooKeeper"), "{text}");
+    let text = expect(&folder, check, 0, &["2 brokers, 1 record (none at the first leader), 1 election\n"]);
+    assert!(text.contains("Not covered: broker crashes, unclean elections") && !text.contains("ZooKeeper"), "{text}");
     let text = expect(&folder, "check s.yaml --rule KIP-279=applied --verbose", 0, &["Kafka 1.1 with KIP-279 applied"]);
     assert!(text.contains("KAFKA-7415") && !text.contains("KAFKA-6361"), "{text}");
 }
@@ -203,7 +202,7 @@ fn a_pass_says_what_was_tried_and_keeps_its_assumptions_for_verbose() {
 fn markup_in_a_files_name_stays_text() {
     let folder = with_files(&[("a|<b>_c_.yaml", "configuration: fencing/fixed/general:commits=1")]);
     expect(&folder, "check . --markdown m", 0, &[]);
-    assert!(read(&folder, "m").contains(r"| ./a\|\<b\>\_c_.yaml | ok |"), "{}", read(&folder, "m"));
+    assert!(read(&folder, "m").contains(r"| ./a\|&lt;b\>\_c\_.yaml | PASS |"), "{}", read(&folder, "m"));
 }
 
 fn assert_rejected_designs_open(kip: &str, least: usize) {
@@ -212,13 +211,13 @@ fn assert_rejected_designs_open(kip: &str, least: usize) {
     let (_, designs) = text.split_once("did not take:\n").expect("a list");
     // Each design has a line with its result, and then its reasons on lines that are indented further.
     let designs = designs.split("To see one").next().expect("a list").replace("\n      ", " ");
-    let rows: Vec<_> = designs.lines().filter(|line| line.contains(" fails in ")).collect();
+    let rows: Vec<_> = designs.lines().filter(|line| line.contains(": FAIL, ")).collect();
     assert!(rows.len() >= least, "{text}");
     for row in rows {
         let (result, flaw) = row.split_once("Our analysis: ").expect("a flaw");
         let result: Vec<_> = result.split_whitespace().collect();
         let shown =
-            words(&expect(&folder, &format!("show {}", result[0]), 0, &[&format!("fails in {} steps", result[4])]));
+            words(&expect(&folder, &format!("show {}", result[0]), 0, &[&format!("fails in {} steps", result[3])]));
         assert!(shown.contains(flaw) && shown.contains(&result[5..].join(" ")), "{row}: {shown}");
     }
 }

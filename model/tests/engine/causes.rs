@@ -116,7 +116,7 @@ fn a_hunt_shows_the_loss_that_a_setting_permits_and_passes() {
     assert!(entry["new"] == false && entry["steps"].to_string().contains("unclean"), "{entry}");
     let name = entry["configuration"].as_str().expect("a name");
     assert_eq!(cause(&folder, name, "no-acked-record-lost"), "after an unclean election");
-    expect(&folder, "check --config saved", 0, &["no-acked-record-lost fails in"]);
+    expect(&folder, "check --config saved", 0, &["no-acked-record-lost (P1d) fails in"]);
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn only_a_new_cause_fails_a_hunt_with_fail_on_new() {
     expect(&folder, &format!("{known} --fail-on new --json r.json --junit j --markdown m"), 0, &["Known limit"]);
     assert!(folder.report()["exit_code"] == 0 && !read(&folder, "j").contains("<failure"));
     assert!(read(&folder, "m").contains("## Hunt: no new cause found"));
-    expect(&folder, "hunt fencing/fixed+revoked-at-once --until new --fail-on new --time-limit 600", 1, &["NEW"]);
+    expect(&folder, "hunt fencing/fixed+revoked-at-once --until new --fail-on new --time-limit 600", 1, &["Added: "]);
 }
 
 #[test]
@@ -154,7 +154,7 @@ fn check_reads_several_question_files_and_folders() {
             report["verdicts"].as_array().expect("a list").iter().map(|one| &one["file"]).collect();
         assert_eq!(files, expected);
     }
-    expect(&folder, "check --config q/a.yaml fencing/fixed/general:commits=1", 0, &["2 verdicts"]);
+    expect(&folder, "check --config q/a.yaml fencing/fixed/general:commits=1 --format table", 0, &["2 verdicts"]);
     expect(&folder, "check --config empty", 2, &["no question file"]);
     expect(&folder, "check --config q --json q/b.yaml", 2, &["an input"]);
 }
@@ -252,7 +252,7 @@ fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
     let folder = Folder::new();
     expect(&folder, &format!("check {ALL_FIELDS}"), 1, &["no safe fix", "With all fields"]);
     let hunt = "hunt fencing/kafka-4.4 --rule heartbeat_fields=all --set interval=false --effort 1 --fail-on new";
-    expect(&folder, &format!("{hunt} --until limit-with-all-fields-in-every-heartbeat"), 1, &["NEW in this design"]);
+    expect(&folder, &format!("{hunt} --until limit-with-all-fields-in-every-heartbeat"), 1, &["Added: Known limit"]);
 }
 
 #[test]

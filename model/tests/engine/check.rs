@@ -12,7 +12,6 @@ use crate::toy::registry;
 
 fn options(directory: &Path) -> Options {
     Options {
-        globs: Vec::new(),
         all: true,
         threads: 2,
         bless: false,
@@ -23,7 +22,7 @@ fn options(directory: &Path) -> Options {
 }
 
 fn run(options: &Options) -> Result<Checked, CheckError> {
-    check(&registry(), options)
+    check(&registry(), &[], options)
 }
 
 /// Returns a directory with an up-to-date matrix for the toy protocol.
@@ -164,7 +163,7 @@ fn a_run_cut_short_exits_with_4_even_if_the_matrix_is_stale() {
 fn unreached_labels_and_antecedents_fail_the_check() {
     let directory = tempfile::tempdir().expect("a directory");
     let registry = Registry::default().with::<crate::toy::DeadToy>();
-    let checked = check(&registry, &Options { bless: true, ..options(directory.path()) }).expect("blessed");
+    let checked = check(&registry, &[], &Options { bless: true, ..options(directory.path()) }).expect("blessed");
     // `--bless` does not accept a coverage label or property precondition that even `check --all` never reaches.
     assert_eq!(checked.exit_code, 1);
     let messages: Vec<_> = checked.report.dead.iter().map(|dead| dead.message.as_str()).collect();
@@ -172,20 +171,20 @@ fn unreached_labels_and_antecedents_fail_the_check() {
         messages,
         ["dead-toy: no step of any configuration has the label `pigs fly`", "dead-toy: no configuration exercises T4"]
     );
-    let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }).expect("checked");
+    let smoke = check(&registry, &[], &Options { all: false, ..options(directory.path()) }).expect("checked");
     assert_eq!(smoke.exit_code, 0, "the matrix says that a smoke run does not reach them");
     let mut matrix = Matrix::read(directory.path(), "dead-toy").expect("a matrix");
     matrix.labels_beyond_smoke.clear();
     matrix.write(directory.path(), "dead-toy").expect("written");
-    let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }).expect("checked");
+    let smoke = check(&registry, &[], &Options { all: false, ..options(directory.path()) }).expect("checked");
     assert_eq!(smoke.exit_code, 1);
 }
 
 #[test]
 fn a_filtered_or_incomplete_run_cannot_be_blessed() {
     let directory = blessed();
-    let globs = vec!["toy/polite/*".to_owned()];
-    let result = run(&Options { globs, bless: true, ..options(directory.path()) });
+    let result =
+        check(&registry(), &["toy/polite/*".to_owned()], &Options { bless: true, ..options(directory.path()) });
     assert!(matches!(result, Err(CheckError::BlessFiltered)));
     let limits = Limits { states: Some(10), ..Limits::default() };
     let result = run(&Options { limits, bless: true, ..options(directory.path()) });
@@ -205,8 +204,8 @@ fn blessing_the_smoke_run_keeps_the_rows_of_the_full_run() {
 fn a_filter_runs_only_the_matching_configurations() {
     let directory = blessed();
     let names = |globs: &[&str], all: bool| {
-        let globs = globs.iter().map(|glob| (*glob).to_owned()).collect();
-        let checked = run(&Options { globs, all, ..options(directory.path()) })?;
+        let globs: Vec<_> = globs.iter().map(|glob| (*glob).to_owned()).collect();
+        let checked = check(&registry(), &globs, &Options { all, ..options(directory.path()) })?;
         assert_eq!(checked.exit_code, 0, "{}", checked.table);
         let mut names: Vec<_> = checked.report.verdicts.into_iter().map(|verdict| verdict.configuration).collect();
         names.dedup();

@@ -48,9 +48,9 @@ fn the_fixed_variant_needs_each_of_its_rules_for_longer_paths() {
 fn a_finding_is_named_by_the_fix_that_works_in_the_given_bounds() {
     let (folder, check) = (Folder::new(), "check controller/4.4/general:brokers=2:replicas=1:min_isr=1");
     let check = format!("{check} --set reassignments=1 --set fences=1 --set deletions=1");
-    expect(&folder, &check, 1, &["Known finding deleted-records-proposed"]);
+    expect(&folder, &check, 1, &["finding deleted-records-proposed"]);
     let check = format!("{check} --rule deletion_waits_for_proposed=true");
-    expect(&folder, &check, 1, &["Known finding deleted-records-rejoin"]);
+    expect(&folder, &check, 1, &["finding deleted-records-rejoin"]);
 }
 
 /// A reassignment without a leader makes Kafka store -1 as the last known leader, and only ELR clears that again.
@@ -99,7 +99,7 @@ fn a_fix_that_drops_a_complete_replica_does_not_excuse_itself() {
     let bounds = "brokers=2:replicas=2:down=A,B:disk_failures=1:settings=1:acked_records_survive=true";
     let name = format!("controller/fixed/general:{bounds}:rule.clearing_keeps_last_leader=true");
     expect(&folder, &format!("show {name} --violates acked-records-survive"), 0, &["No broker has r0 any more"]);
-    expect(&folder, &format!("check {name}"), 1, &["acked-records-survive fails in 12 steps"]);
+    expect(&folder, &format!("check {name}"), 1, &["acked-records-survive", "fails in 12 steps"]);
 }
 
 #[test]

@@ -49,7 +49,12 @@ fn a_limit_keeps_the_violations_of_every_search() {
     let small = "fencing/no-fencing/two-members-two-targets:commits=1";
     for (search, limit) in [("--engine symbolic", 20_000), ("--engine fencepost", 20_000), ("--walks 1000000", 3_000)] {
         let folder = Folder::new();
-        expect(&folder, &format!("check {small} {search} --state-limit {limit} --report r.json"), 4, &["found: "]);
+        expect(
+            &folder,
+            &format!("check {small} {search} --state-limit {limit} --format table --report r.json"),
+            4,
+            &["found: "],
+        );
         assert!(zombie_commit(&folder)["fails-in"].as_u64() >= Some(11), "{search}");
     }
 }
@@ -102,7 +107,7 @@ fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
     let huge = HUGE.replace("no-fencing", "kafka-4.2");
     for engine in ["symbolic", "auto"] {
         let folder = Folder::new();
-        let check = format!("check {huge} --engine {engine} --memory-limit 99 --report r.json");
+        let check = format!("check {huge} --engine {engine} --memory-limit 99 --format table --report r.json");
         let text = expect(&folder, &check, 4, &["memory limit"]);
         assert_eq!(text.matches("found: owner-commit-accepted").count(), 1, "{text}");
         let report = folder.report();
@@ -119,8 +124,12 @@ const DEEP: &str =
 #[test]
 fn a_limit_keeps_the_violation_of_a_walk_and_says_that_it_may_not_be_the_shortest() {
     let (folder, limit) = (Folder::new(), "--state-limit 150000");
-    let text =
-        expect(&folder, &format!("check {DEEP} {limit} {REPORTS}"), 4, &["found: clean-keys-unique", "perhaps fewer"]);
+    let text = expect(
+        &folder,
+        &format!("check {DEEP} {limit} --format table {REPORTS}"),
+        4,
+        &["found: clean-keys-unique", "perhaps fewer"],
+    );
     let report = folder.report();
     let verdict =
         report["verdicts"].as_array().expect("verdicts").iter().find(|one| one["name"] == "clean-keys-unique");

@@ -94,15 +94,9 @@ fn a_hunt_above_its_memory_limit_is_cut_short() {
 }
 
 #[test]
-fn a_log_names_a_finding_once_and_properties_by_name() {
+fn a_table_names_properties_by_name() {
     let folder = Folder::new();
-    let text =
-        expect(&folder, "check late-answer:elapses=3 late-answer:elapses=4 --json r.json", 1, &["same cause as"]);
-    assert_eq!(
-        (text.matches("Known finding late-answer").count(), text.matches("Explore it").count()),
-        (1, 1),
-        "{text}"
-    );
+    let text = expect(&folder, "check late-answer:elapses=3 --format table --json r.json", 1, &["finding late-answer"]);
     let name = folder.report()["verdicts"][1]["name"].as_str().expect("a name").to_owned();
     assert!(text.lines().any(|line| line.contains("FAILS in") && line.contains(&name)), "{text}");
     assert!(!text.contains("collisions"), "{text}");

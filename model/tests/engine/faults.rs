@@ -129,7 +129,6 @@ fn a_lean_search_says_what_it_skips_and_has_no_fingerprints() {
 
 #[test]
 fn a_table_states_each_note_once() {
-    let text =
-        expect(&Folder::new(), "check 'consumer/*/lost-suffix' --format table", 0, &["configurations of consumer"]);
-    assert_eq!(text.matches("Not checked after an unclean election").count(), 1, "{text}");
+    let text = expect(&Folder::new(), "check 'consumer/*/lost-suffix' --format table", 0, &[]);
+    assert_eq!(text.matches("not checked after an unclean election").count(), 1, "{text}");
 }

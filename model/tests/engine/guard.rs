@@ -67,7 +67,7 @@ fn a_known_limit_does_not_excuse_an_undone_fix_with_the_same_events() {
         let output = expect(&folder, &format!("check fencing/{variant}/{bounds} {undone}"), 1, &["GROUP_MAX_SIZE"]);
         assert!(!output.contains("The group is full"), "{output}");
         let hunt = format!("hunt fencing/{variant} {undone} --effort 1 --fail-on new --until new");
-        expect(&folder, &hunt, 1, &["NEW: fenced-client-rejoins"]);
+        expect(&folder, &hunt, 1, &["Added: fenced-client-rejoins"]);
     }
     let full = "check fencing/fixed/general:outside=1:max_size=1";
     expect(&folder, full, 1, &["The group is full"]);
@@ -122,13 +122,8 @@ fn a_hunt_does_not_blame_a_release_for_a_later_bug() {
 fn a_stored_path_has_unclean_elections_only_if_the_user_sets_them() {
     let folder = Folder::new();
     let hunt = "hunt tiering/fixed --rule reads_within_epochs=false --effort 1 --fail-on new --until new";
-    expect(&folder, &format!("{hunt} --verbose"), 0, &["Never varied", "unclean=false"]);
-    expect(
-        &folder,
-        &format!("{hunt} --set unclean=true"),
-        1,
-        &["NEW in this design: Known finding unclean-remote-read"],
-    );
+    expect(&folder, &format!("{hunt} --verbose"), 2, &["Never varied", "unclean=false", "took no effect"]);
+    expect(&folder, &format!("{hunt} --set unclean=true"), 1, &["Added: Known finding unclean-remote-read"]);
 }
 
 #[test]

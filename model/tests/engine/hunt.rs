@@ -11,6 +11,15 @@ pub(crate) fn entry(folder: &Folder, cause: &str) -> Value {
     found.unwrap_or_else(|| panic!("no entry for {cause} in {report}")).clone()
 }
 
+/// The violations of the hunted design itself, as JSON.
+fn violations(hunt: &str, code: i32, parts: &[&str]) -> String {
+    let folder = Folder::new();
+    expect(&folder, &format!("{hunt} --report r.json"), code, parts);
+    let report = folder.report();
+    let all = report["verdicts"].as_array().expect("a list").iter();
+    all.flat_map(|one| ["configuration", "cause", "known_limit"].map(|key| one[key].to_string())).collect()
+}
+
 /// Hunts briefly without a violation. That may exhaust no search with the model's work.
 pub(crate) fn hunt_briefly(folder: &Folder, arguments: &str) -> String {
     let (code, text) = folder.run(&format!("{arguments} --effort 1"));
@@ -23,9 +32,9 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let folder = Folder::new();
     let flags = "--no-stored-paths --time-limit 600 --report r.json --junit j --markdown m --save saved";
     let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
-    let text = expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Not tried"]);
-    // Besides the numbered entry of the result, the cause is printed as soon as it is found.
-    assert!(text.contains("\n1. NEW: ") && text.contains("\nNEW: "), "{text}");
+    let text = expect(&folder, &hunt, 1, &["without the mutant revoked-at-once", "Not covered"]);
+    // Besides the entry of the result, the cause is printed as soon as it is found.
+    assert!(text.contains("\nFAIL  Added: ") && text.contains("\nAdded: "), "{text}");
     assert!(read(&folder, "j").contains("<failure") && read(&folder, "m").contains("FAILED"));
     let found = entry(&folder, "revoked-at-once");
     let [name, property] = ["configuration", "name"].map(|key| found[key].as_str().expect("text"));
@@ -33,7 +42,7 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     assert!(name.contains("/general:targets=1") && name.matches(':').count() <= 2, "{name}");
     let steps = format!("fails in {} steps", found["found"]["fails-in"]);
     expect(&folder, &format!("show {name} --violates {property}"), 0, &[&steps]);
-    expect(&folder, "check --config saved/revoked-at-once.yaml", 1, &[name]);
+    expect(&folder, "check --config saved/revoked-at-once.yaml", 1, &[property]);
     expect(&folder, "gallery --out g --config saved/revoked-at-once.yaml", 0, &[]);
     assert!(read(&folder, "g/index.html").contains("targets=1"));
 }
@@ -61,8 +70,8 @@ fn a_limit_of_a_fix_is_not_reported_for_a_design_without_that_fix() {
     let hunt = format!("hunt {design}:offsets=2:rolls=1:clock=3:producers=0 --time-limit 600");
     let (folder, until) = (Folder::new(), "--until limit-the-fix-stamps-only-tombstones-below");
     expect(&folder, &format!("{hunt} {until}"), 1, &["The fix stamps only"]);
-    let text = expect(&folder, &format!("{hunt} {until} --rule stamp=mapped"), 1, &["length-of-the-round"]);
-    assert!(!text.contains("The fix stamps only"), "{text}");
+    let found = violations(&format!("{hunt} {until} --rule stamp=mapped"), 1, &[]);
+    assert!(found.contains("length-of-the-round") && !found.contains("The fix stamps only"), "{found}");
 }
 
 #[test]
@@ -76,7 +85,7 @@ fn a_hunt_stops_at_a_finding_that_has_no_rule() {
 fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
     let design = "compaction/fixed:offsets=1:rolls=1:clock=2:retention=1:producers=0:watch=true:replicas=1";
     let hunt = format!("hunt {design} --rule tombstones=checkpoint-list --until new --time-limit 600");
-    let text = expect(&Folder::new(), &hunt, 1, &["NEW: idle-log-drops-tombstones"]);
+    let text = expect(&Folder::new(), &hunt, 1, &[": idle-log-drops-tombstones is violated"]);
     assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains("only delay a known limit: No cleaning"));
 }
 
@@ -196,7 +205,7 @@ fn a_page_compares_with_the_one_rule_that_fixes_its_bug() {
 fn a_third_broker_does_not_hide_a_regression() {
     let hunt = "hunt replication/fixed --effort 1 --fail-on new --until new --set replication.factor=3 --set min.insync.replicas=2";
     for rule in ["future_replica=asks-once", "KIP-279=undone", "KIP-903=undone"] {
-        expect(&Folder::new(), &format!("{hunt} --rule {rule}"), 1, &["NEW"]);
+        expect(&Folder::new(), &format!("{hunt} --rule {rule}"), 1, &["Added: "]);
     }
 }
 
@@ -248,9 +257,9 @@ fn an_entry_lists_no_property_of_another_cause() {
 fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for() {
     let hunt =
         "hunt compaction/kafka-4.4 --effort 1 --fail-on new --set cleanup.policy=compact --set delete.retention.ms=1";
-    let kept = expect(&Folder::new(), hunt, 0, &["cleanup.policy keeps its value"]);
+    let kept = violations(hunt, 0, &["cleanup.policy keeps its value"]);
     assert!(!kept.contains(":policies=") && !kept.contains(":altered="), "{kept}");
-    expect(&Folder::new(), &format!("{hunt} --set policies=2"), 0, &[":policies=2"]);
+    assert!(violations(&format!("{hunt} --set policies=2"), 0, &[]).contains(":policies=2"));
 }
 
 #[test]
@@ -262,18 +271,16 @@ fn the_controller_and_tiering_also_keep_their_settings() {
         ("tiering", "remote.storage.enable=true", ":switches="),
     ] {
         let hunt = format!("hunt {model}/kafka-4.4 --effort 1 --fail-on new --set {setting}");
-        let text = expect(&Folder::new(), &hunt, 0, &["keeps its value"]);
-        assert!(!text.contains(change) && !text.contains(" 1 steps"), "{text}");
+        let found = violations(&hunt, 0, &["keeps its value"]);
+        assert!(!found.contains(change), "{found}");
     }
 }
 
 #[test]
-fn the_first_cause_is_in_the_users_own_design_and_others_name_their_rules() {
-    let text = expect(&Folder::new(), "hunt fencing/fixed --rule commit_check=none --effort 1 --fail-on new", 1, &[]);
-    assert!(text.contains("1. NEW: no-zombie-commit is violated"), "{text}");
-    for entry in text.split("\n\n").filter(|entry| entry.contains("fails in")) {
-        let words = entry.split_whitespace().collect::<Vec<_>>().join(" ");
-        let has_own_rules = entry.contains("rule.commit_check=none") && entry.matches(":rule.").count() == 1;
-        assert!(has_own_rules || words.contains("Unlike your design"), "{entry}");
+fn every_cause_is_in_the_users_own_design() {
+    let hunt = "hunt fencing/fixed --rule commit_check=none --effort 1 --fail-on new --verbose";
+    let text = expect(&Folder::new(), hunt, 1, &["FAIL  Added: no-zombie-commit is violated"]);
+    for entry in text.split("\n\n").filter(|entry| entry.starts_with(['F', 'K']) && entry.contains("fails in")) {
+        assert!(entry.contains("rule.commit_check=none") && entry.matches(":rule.").count() == 1, "{entry}");
     }
 }

@@ -58,12 +58,8 @@ fn every_budget_of_a_fault_can_be_any() {
 fn a_violation_under_any_has_its_cause_its_length_and_a_trace() {
     let (folder, bounds) = (Folder::new(), "controller/kafka-4.4/general:brokers=3:down=A,B,C");
     let (_, with_one) = verdicts(&format!("{bounds}:settings=1"), 1);
-    let text = expect(
-        &folder,
-        &format!("check {bounds}:settings=any"),
-        1,
-        &["Known finding minimum-change-strands-partition"],
-    );
+    let text =
+        expect(&folder, &format!("check {bounds}:settings=any"), 1, &["finding minimum-change-strands-partition"]);
     let steps = with_one[0][1].as_str().expect("a path").matches('/').count();
     assert!(text.contains(&format!("leader-elected (C6) fails in {steps} steps")), "{text}");
     let show = format!("show {bounds}:settings=any --violates leader-elected --format yaml");

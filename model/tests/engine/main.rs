@@ -11,6 +11,7 @@ mod causes;
 mod check;
 mod classic;
 mod cli;
+mod comparison;
 mod controller;
 mod counterexamples;
 mod designs;

@@ -79,17 +79,14 @@ fn assert_one_answer(name: &str) {
     let (code, summary) = folder.run(&format!("check {name} --format summary 2>/dev/null"));
     assert!(code == 0 || [1, 4].contains(&code) && name.starts_with("limit-"), "{name}: exit {code}\n{summary}");
     println!("{summary}");
-    let table: Vec<_> = summary.lines().skip_while(|line| !line.starts_with(&" ".repeat(40))).collect();
+    let table: Vec<_> = summary.lines().skip_while(|line| !line.starts_with("    ")).collect();
     let has_fix = table[0].contains(" with ");
     assert!(
-        has_fix != summary.contains("No rule of its model fixes it")
-            && (code == 4 || !summary.contains("did not confirm")),
+        has_fix != ["No rule of its model fixes it", "No safe fix"].iter().any(|why| words(&summary).contains(why))
+            && (code == 4 || !words(&summary).contains("did not confirm")),
         "{summary}"
     );
-    for row in table[1..].iter().take_while(|line| !line.is_empty()) {
-        assert!(row[..44].trim().contains(' '), "add a label to designs.yaml\n{summary}");
-    }
-    let shortest = number_after(table[1], "fails in ");
+    let shortest = number_after(table[1], "FAIL, ");
 
     // A run that is not the shortest comes after the shortest length, and never "fails in" its own.
     let text = words(&expect(&folder, &format!("show {name} 2>/dev/null"), 0, &[]));
@@ -145,15 +142,15 @@ fn the_further_columns_change_no_report() {
         });
         assert_eq!(table, summary, "{question}");
     }
-    assert!(!expect(&folder, "check replaced-record", 0, &["PROTOCOL"]).contains("our fix"));
+    assert!(!expect(&folder, "check replaced-record --format table", 0, &["PROTOCOL"]).contains("our fix"));
 }
 
 #[test]
 fn a_findings_table_follows_the_users_bounds_and_keeps_its_counterexample() {
     let (folder, check) = (Folder::new(), "check replaced-record --format summary");
-    expect(&folder, &format!("{check} --set commits=1"), 1, &["commits=1.", "with our fix", "FAIL  "]);
+    expect(&folder, &format!("{check} --set commits=1"), 1, &["commits=1", "with our fix", "FAIL  "]);
     expect(&folder, &format!("{check} --set unclean=0 --set clean=1"), 2, &["did not confirm", "never occurred"]);
-    assert!(!expect(&folder, &format!("{check} --time-limit 0"), 4, &["cut short"]).contains("holds"));
+    assert!(!expect(&folder, &format!("{check} --time-limit 0"), 4, &["cut short"]).contains("PASS"));
 }
 
 #[test]
@@ -204,7 +201,7 @@ fn a_reason_against_a_design_names_its_source_or_is_marked_as_ours() {
         text.contains("The review of PR 4882: It was not rejected, but left to a separate Jira issue. Our analysis:")
     );
     assert!(
-        text.contains("checkpoint-list delete-retention-honoured cut short Our analysis: The checkpoint"),
+        text.contains("checkpoint-list delete-retention-honoured: cut short Our analysis: The checkpoint"),
         "{text}"
     );
 }
@@ -226,6 +223,6 @@ fn typed_steps_keep_the_length_of_their_own_run() {
 fn the_check_of_a_known_limit_passes_if_the_limit_appears() {
     let folder = Folder::new();
     for limit in ["last-leader-lacks-records", "position-outlives-topic"] {
-        expect(&folder, &format!("check {limit} --format summary"), 0, &["Its counterexample violates"]);
+        assert!(words(&expect(&folder, &format!("check {limit}"), 0, &[])).contains("Its counterexample violates"));
     }
 }

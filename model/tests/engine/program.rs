@@ -102,7 +102,7 @@ fn a_closed_pipe_changes_neither_the_exit_code_nor_the_report() {
 fn a_property_that_is_not_exercised_is_not_said_to_hold() {
     // No member commits an offset in this configuration, so it never exercises the property about commits (id S3).
     let folder = Folder::new();
-    let (code, text) = folder.run(&format!("check {SMALL} --report r.json"));
+    let (code, text) = folder.run(&format!("check {SMALL} --format table --report r.json"));
     assert!(code == 0 && text.contains("not exercised"), "{text}");
     assert!(folder.report()["verdicts"][0]["not_exercised"].as_array().expect("a list").contains(&"S3".into()));
     let (code, text) = folder.run(&format!("show {SMALL} --violates S3"));

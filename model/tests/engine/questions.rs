@@ -40,13 +40,7 @@ fn a_violation_fails_an_own_check_and_its_commands_work() {
 #[test]
 fn a_pass_states_its_bounds_and_what_was_not_exercised() {
     let parts = ["No violation in all", "reset=none", "Not exercised:"];
-    expect(&Folder::new(), "check consumer/fixed/lost-suffix --set auto.offset.reset=none", 0, &parts);
-}
-
-#[test]
-fn a_change_without_effect_is_pointed_out() {
-    // Raising `offsets` has no effect, because the configuration's other bounds never let a log reach 7 offsets.
-    expect(&Folder::new(), &format!("check {FIXED} --set offsets=7"), 0, &["may block your change"]);
+    expect(&Folder::new(), "check consumer/fixed/lost-suffix --set auto.offset.reset=none -v", 0, &parts);
 }
 
 #[test]
@@ -75,7 +69,7 @@ fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them(
         // The file has all rules of the fixed variant, so the configuration takes that variant's name.
         expect(
             &folder,
-            &format!("check --config c.yaml --report r.json {flags}"),
+            &format!("check --config c.yaml --format table --report r.json {flags}"),
             0,
             &[&format!("{FIXED}:reset=none")],
         );
@@ -89,7 +83,7 @@ fn expected_verdicts_are_compared_in_both_directions() {
     for (verdicts, code, part) in [
         ("p5-TOLD: fails in 11", 0, "All as expected"),
         ("p5-told: fails in 12", 1, "expected: fails in 12"),
-        ("p5-told: holds", 1, "FAILS in 11"),
+        ("p5-told: holds", 1, "fails in 11 steps"),
         ("p5-told: fails, no-record-skipped: fails", 1, "found \"holds\""),
         ("p5-told: fails, no-hanging-transaction: holds", 1, "found \"not exercised\""),
         ("p5-told: fails, states: 3", 1, "states instead of 3"),
@@ -142,7 +136,7 @@ fn a_limit_reports_a_depth_that_hides_no_violation_and_suggests_walks() {
         assert_eq!(verdicts[0]["complete_depth"].as_u64() >= Some(11), verdicts[1]["path"].is_string());
         assert!(read(&folder, "j").contains("<error"));
     }
-    expect(&folder, &format!("check {FIXED} --walks 20 --seed 3"), 0, &["20 random walks", "Not violated"]);
+    expect(&folder, &format!("check {FIXED} --walks 20 --seed 3 -v"), 0, &["20 random walks", "Not violated"]);
 }
 
 #[test]

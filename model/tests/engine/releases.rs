@@ -9,7 +9,7 @@ use crate::questions::{expect, read};
 #[test]
 fn a_release_has_its_bugs_and_a_variant_keeps_its_rules() {
     let folder = Folder::new();
-    let check = "check replication/3.2/wiped-replica --report r.json --junit j --markdown m";
+    let check = "check replication/3.2/wiped-replica --format table --report r.json --junit j --markdown m";
     expect(&folder, check, 1, &["replication/3.2.0/wiped-replica", "KIP-903", "fixed in 3.5.0", "ZooKeeper"]);
     for report in ["r.json", "j", "m"] {
         assert!(read(&folder, report).contains("ZooKeeper"), "{report}");

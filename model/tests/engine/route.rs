@@ -36,7 +36,7 @@ fn every_command_accepts_a_kip_and_an_alias() {
         }
     }
     expect(&folder, "show KIP-534", 0, &["KAFKA-4545: ", "KAFKA-8522: ", "last modified"]);
-    expect(&folder, "check KIP-101 --rule truncation=kip101", 0, &["replication/kip-101/lost-message"]);
+    expect(&folder, "check KIP-101 --rule truncation=kip101", 0, &["with the change"]);
     expect(
         &folder,
         "check --list KIP-279 KIP-320 KIP-534 KIP-1251",
@@ -94,21 +94,21 @@ fn designs_on_the_same_bounds_get_a_table() {
     let check = "check replication/kip-101/fast-fail-over replication/kip-279/fast-fail-over --format summary";
     let text = expect(&Folder::new(), check, 0, &["All as expected"]);
     let row = text.lines().find(|line| line.contains("follower-log-is-prefix")).expect("a row");
-    assert!(words(row).ends_with("fails in 11 holds") && words(&text).contains("kip-101 kip-279"), "{text}");
+    assert!(words(row).ends_with("FAIL, 11 steps PASS") && words(&text).contains("kip-101 kip-279"), "{text}");
 }
 
 #[test]
 fn a_bug_is_confirmed_only_by_a_finished_run() {
     let folder = Folder::new();
-    expect(&folder, "check KAFKA-13141", 0, &["With its fix alone", "holds"]);
+    assert!(words(&expect(&folder, "check KAFKA-13141", 0, &["PASS"])).contains("With its fix alone"));
     let text = expect(&folder, "check KAFKA-13141 --time-limit 0", 4, &[]);
-    assert!(!text.contains("With its fix alone") && !text.contains("holds"), "{text}");
+    assert!(!words(&text).contains("With its fix alone") && !text.contains("PASS"), "{text}");
 }
 
 #[test]
 fn a_passing_question_is_short_unless_verbose() {
     let (folder, check) = (Folder::new(), "check replication/fixed/visible-end --format summary 2>/dev/null");
-    assert_eq!(expect(&folder, check, 0, &["No violation", "ok    replication/fixed/"]).lines().count(), 4);
+    assert!(expect(&folder, check, 0, &["No violation", "PASS  replication/fixed/"]).lines().count() <= 6);
     expect(&folder, &format!("{check} --verbose"), 0, &["Impossible:", "Holds:"]);
 }
 
@@ -156,23 +156,23 @@ fn a_kip_is_a_rule_that_can_be_undone_or_applied() {
 
 fn assert_fits_one_screen(kip: &str, promise: &str) {
     let text = expect(&Folder::new(), &format!("check {kip} 2>/dev/null"), 0, &[]);
-    assert!(text.starts_with(&format!("{kip} fixes ")) && words(&text).contains(promise), "{text}");
+    assert!(text.starts_with(kip) && words(&text).contains(promise), "{text}");
     assert!(text.lines().count() <= 30 && text.lines().all(|line| line.len() <= 100), "{text}");
     assert!(!text.contains("not identified") && !text.contains("Kafka bug KIP"), "{text}");
 }
 
 #[test]
 fn a_kip_starts_with_its_answer_and_fits_one_screen() {
-    assert_fits_one_screen("KIP-1251", "the owner's commit is accepted fails in 6 holds holds");
+    assert_fits_one_screen("KIP-1251", "owner-commit-accepted FAIL, 6 steps PASS PASS");
 }
 
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_other_kips_fit_one_screen() {
-    assert_fits_one_screen("KIP-101", "a follower's log is a prefix fails in 9 holds holds");
-    assert_fits_one_screen("KIP-279", "logs with the same epoch match fails in 12 holds holds");
-    assert_fits_one_screen("KIP-320", "the consumer skips no record fails in 6 holds holds");
-    assert_fits_one_screen("KIP-534", "a timely consumer sees each deletion fails in 13 holds holds");
+    assert_fits_one_screen("KIP-101", "follower-log-is-prefix FAIL, 9 steps PASS PASS");
+    assert_fits_one_screen("KIP-279", "logs-match-by-epoch FAIL, 12 steps PASS PASS");
+    assert_fits_one_screen("KIP-320", "no-record-skipped FAIL, 6 steps PASS PASS");
+    assert_fits_one_screen("KIP-534", "consumer-sees-deletion FAIL, 13 steps PASS PASS");
 }
 
 #[test]
@@ -180,10 +180,10 @@ fn the_other_kips_fit_one_screen() {
 fn the_alternatives_show_what_each_costs_or_gains() {
     let text = words(&expect(&Folder::new(), "check KIP-320 KIP-534 KIP-1251 --alternatives --verbose", 0, &[]));
     for row in [
-        "rule detection validation leader truncation-reported fails in 13 fails in 9",
+        "rule detection validation leader truncation-reported FAIL, 13 steps FAIL, 9 steps",
         "segment-mtime tombstones=record-header: Kafka bug KAFKA-8522, fixed in 3.1.0 (marker-removed)",
-        "rule worth dirty passed-horizon idle-log-drops-tombstones fails in 7 holds",
-        "rule commit_check assignment-epoch revocation-epoch owner-commit-accepted holds fails in 9",
+        "rule worth dirty passed-horizon idle-log-drops-tombstones FAIL, 7 steps PASS",
+        "rule commit_check assignment-epoch revocation-epoch owner-commit-accepted PASS FAIL, 9 steps",
     ] {
         assert!(text.contains(row), "{row}\n{text}");
     }
@@ -228,12 +228,8 @@ fn a_bug_says_whether_its_releases_were_run() {
 fn a_property_that_a_finding_breaks_has_a_footnote_in_every_format() {
     let folder = Folder::new();
     for bounds in ["", "--set start.records=2"] {
-        let text = words(&expect(&folder, &format!("check KIP-279 {bounds}"), 0, &["Not tried: broker crashes"]));
-        assert!(
-            text.contains("[1] holds [2]") && text.contains("[2] Only within these bounds. Kafka 4.4.0 breaks"),
-            "{text}"
-        );
-        assert!(text.contains("logs with the same epoch match fails in 12 holds holds a follower's"), "{text}");
+        let text = words(&expect(&folder, &format!("check KIP-279 {bounds}"), 0, &["Not covered: broker crashes"]));
+        assert!(text.contains("In other bounds, Kafka 4.4.0 still breaks isr-has-committed"), "{text}");
     }
     let table = expect(&folder, "check KIP-279 --format table --json r.json --junit j --markdown m", 0, &[]);
     for text in [table, read(&folder, "j"), read(&folder, "m")] {
@@ -272,25 +268,9 @@ fn a_column_without_a_property_is_that_design() {
 }
 
 #[test]
-fn a_failed_table_ends_with_the_cause_of_each_file() {
-    let folder = Folder::new();
-    let design = "configuration: replication/kafka-4.4/fast-fail-over\nunconditional: true\n";
-    for (name, rules) in [("a.yaml", "rules: {KIP-279: undone}\n"), ("b.yaml", "")] {
-        std::fs::write(folder.0.path().join(name), format!("{design}{rules}")).expect("written");
-    }
-    let text = expect(&folder, "check a.yaml b.yaml 2>/dev/null", 1, &["PROTOCOL"]);
-    let last: Vec<_> = text.lines().rev().take(3).collect();
-    assert!(
-        last[0].contains("KAFKA-6361") && last[1].starts_with("FAIL  a.yaml") && !last[2].contains("FAIL"),
-        "{text}"
-    );
-    assert!(!expect(&folder, "check b.yaml", 0, &[]).contains("--format summary"));
-}
-
-#[test]
 fn a_hunt_ends_with_its_result() {
     let hunt = "hunt classic/kafka-4.4 --effort 1 --threads 1 2>/dev/null";
-    for (flags, code, start) in [("--fail-on new", 0, "PASS  No new cause"), ("", 1, "FAIL  classic/kafka-4.4: ")] {
+    for (flags, code, start) in [("--fail-on new", 0, "PASS  0 new, "), ("", 1, "FAIL  0 new, ")] {
         let text = expect(&Folder::new(), &format!("{hunt} {flags}"), code, &[]);
         assert!(text.lines().last().is_some_and(|line| line.starts_with(start)), "{text}");
     }

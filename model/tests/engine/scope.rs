@@ -28,7 +28,7 @@ fn every_report_names_a_condition_that_the_run_left() {
     }
     expect(&folder, &format!("show {UNCLEAN}"), 0, &[words]);
     expect(&folder, &format!("show {UNCLEAN} --violates no-acked-record-lost"), 1, &[words, "--unconditional"]);
-    let clean = expect(&folder, &format!("check {UNCLEAN}:unclean=0"), 0, &["Impossible:", "unclean elections"]);
+    let clean = expect(&folder, &format!("check {UNCLEAN}:unclean=0 -v"), 0, &["Impossible:", "unclean elections"]);
     assert!(!clean.contains("Not checked"), "{clean}");
 }
 
@@ -75,7 +75,7 @@ fn a_printed_file_expects_only_what_its_search_can_show() {
 #[test]
 fn a_sample_is_never_said_to_hold() {
     let folder = Folder::new();
-    let text = expect(&folder, &format!("check {SAMPLED} --junit j --markdown m"), 0, &["not violated"]);
+    let text = expect(&folder, &format!("check {SAMPLED} --junit j --markdown m"), 0, &["They prove nothing"]);
     for report in [text, read(&folder, "j"), read(&folder, "m")] {
         assert!(!report.to_lowercase().contains("hold"), "{report}");
     }

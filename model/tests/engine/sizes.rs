@@ -22,14 +22,9 @@ const KIPS: [&str; 5] = ["KIP-101", "KIP-279", "KIP-320", "KIP-534", "KIP-1251"]
 
 /// The cells of each row of a KIP's tables, without their footnotes.
 fn cells(text: &str) -> Vec<Vec<&str>> {
-    fn row(line: &str) -> Option<Vec<&str>> {
-        let parts =
-            line.split("  ").filter_map(|part| Some(part.split(" [").next()?.trim()).filter(|it| !it.is_empty()));
-        let parts: Vec<_> = parts.collect();
-        (parts.len() == 4 && parts[0] != "other violations").then(|| parts[1..].to_vec())
-    }
-    let tables = text.lines().take_while(|line| !line.starts_with("  [1]") && !line.starts_with("  The first two"));
-    tables.filter_map(row).collect()
+    let table = text.lines().skip_while(|line| !line.contains("  before KIP-")).skip(1);
+    let rows = table.take_while(|line| !line.is_empty());
+    rows.map(|row| row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).skip(1).collect()).collect()
 }
 
 /// One or two flags that set bounds of the bug's configurations. Returns `None` if it has none.
@@ -117,8 +112,8 @@ fn a_brief_table_equals_the_full_search_on_random_bounds() {
 fn a_column_ends_when_all_its_rows_have_failed() {
     let thousands = |flags: &str| {
         let text = expect(&Folder::new(), &format!("check KIP-279 --set start.records=2 {flags}"), 0, &[]);
-        let count = text.split_once("All as expected: ").and_then(|(_, rest)| rest.split_once("k states"));
-        count.and_then(|(count, _)| count.parse::<u64>().ok()).expect("a count")
+        let count = text.split_once("k states)").and_then(|(before, _)| before.rsplit_once('('));
+        count.and_then(|(_, count)| count.parse::<u64>().ok()).expect("a count")
     };
     // The reports add no configuration to a table with changed bounds.
     assert!(thousands("") < thousands("--json r.json"));
@@ -129,12 +124,12 @@ fn a_cell_has_a_length_only_if_it_is_the_shortest() {
     let shortest = [["12", "17", ""], ["11", "13", ""], ["11", "14", "19"]].concat();
     let text = expect(&Folder::new(), "check KIP-279 --set brokers=3 --state-limit 120000 --threads 1", 4, &[]);
     let found = cells(&text).concat();
-    assert!(found.len() == shortest.len() && found.contains(&"fails"), "{text}");
+    assert_eq!(found.len(), shortest.len(), "{text}");
     for (cell, length) in found.iter().zip(shortest) {
-        assert!(cell.strip_prefix("fails in ").is_none_or(|own| own == length), "{text}");
+        assert!(cell.strip_prefix("FAIL, ").is_none_or(|own| own == format!("{length} steps")), "{text}");
     }
     let walked = expect(&Folder::new(), "check KIP-1251 --walks 200", 0, &[]);
-    assert!(cells(&walked).concat().contains(&"fails") && !walked.contains("fails in"), "{walked}");
+    assert!(cells(&walked).concat().contains(&"FAIL") && !walked.contains("FAIL, "), "{walked}");
 }
 
 /// Presses Ctrl-C as soon as a search has more than this number of states.
@@ -165,8 +160,7 @@ fn every_question_gets_a_short_search_before_any_gets_a_long_one() {
     ]
     .map(item);
     let watcher = Impatient(Arc::clone(&limits.interrupted), 150_000);
-    let options =
-        Options { globs: Vec::new(), all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
+    let options = Options { all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
     let results = execute(&items, &options, false, &watcher);
     let cuts: Vec<_> = results.iter().map(|one| one.counted.as_ref().expect("a count").cut).collect();
     assert_eq!(cuts, [Some(Cut::Interrupted), Some(Cut::Interrupted), None]);
@@ -187,8 +181,7 @@ fn with_a_time_limit_a_starter_question_ends_before_a_large_one_gets_the_rest() 
     let large = ("fencing", "fencing/fixed/two-members-two-targets:members=3:commits=3");
     let items = [large, ("replication", "replication/4.4/starter-2")].map(item);
     let watcher = Impatient(Arc::clone(&limits.interrupted), 1_500_000);
-    let options =
-        Options { globs: Vec::new(), all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
+    let options = Options { all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
     let results = execute(&items, &options, false, &watcher);
     let cuts: Vec<_> = results.iter().map(|one| one.counted.as_ref().expect("a count").cut).collect();
     assert_eq!(cuts, [Some(Cut::Interrupted), None]);

@@ -99,19 +99,17 @@ fn input_without_effect_is_refused_or_gets_a_warning() {
 }
 
 #[test]
-fn only_a_consequence_that_an_earlier_release_missed_need_not_be_expected() {
+fn a_consequence_of_an_expected_violation_must_be_expected_too() {
     let story = include_str!("../../stories/kip-279.yaml");
-    for (unnamed, code) in [("isr-logs-agree", 0), ("logs-match-by-epoch", 1)] {
-        let rest: Vec<_> = story.lines().filter(|line| !line.contains(unnamed)).collect();
-        expect(&with_file(&rest.join("\n")), "check s.yaml --state-limit 2000", code, &[unnamed]);
-    }
+    let rest: Vec<_> = story.lines().filter(|line| !line.contains("isr-logs-agree")).collect();
+    expect(&with_file(&rest.join("\n")), "check s.yaml --state-limit 2000", 1, &["isr-logs-agree"]);
 }
 
 #[test]
 fn an_expected_cause_is_judged_within_the_story() {
     for (cause, code) in [("KIP-1251", 0), ("zombie-commit", 1)] {
         expect(
-            &with_file(&format!("{RACE}expect: {{owner-commit-accepted: fails because {cause}}}")),
+            &with_file(&format!("{RACE}expect: {{owner-commit-accepted: fails because {cause}, S4': fails}}")),
             "check s.yaml",
             code,
             &[],
@@ -294,7 +292,7 @@ fn every_report_of_a_stuck_story_starts_with_the_step() {
 
 #[test]
 fn a_printed_story_names_the_causes_of_its_failures() {
-    let folder = with_file(&format!("{RACE}expect: {{owner-commit-accepted: fails}}"));
+    let folder = with_file(&format!("{RACE}expect: {{owner-commit-accepted: fails, S4': fails}}"));
     expect(&folder, "check s.yaml --print-config > printed.yaml", 0, &[]);
     assert!(read(&folder, "printed.yaml").contains("owner-commit-accepted: fails because KIP-1251"));
     expect(&folder, "check printed.yaml", 0, &[]);
@@ -350,7 +348,7 @@ fn the_impossible_step_is_blamed() {
 #[test]
 fn a_shrink_without_effect_makes_no_later_step_impossible_in_an_old_release() {
     let steps = "[produce A, hold A B, shrink_isr A, crash A, elect B unclean]";
-    for (release, code, words) in [("2.0", 4, "meets a limit"), ("2.1", 1, "cannot happen")] {
+    for (release, code, words) in [("2.0", 4, "meets a limit"), ("2.1", 4, "B already leads")] {
         let folder = with_file(&format!("configuration: replication/{release}\nsteps: {steps}\n"));
         expect(&folder, "check s.yaml", code, &[words]);
     }

@@ -1,17 +1,17 @@
 //! The reports that CI systems display.
 
 use std::collections::HashMap;
-use std::fmt::Write;
 use std::time::Duration;
 
-use fencepost_fixtures::program::printable;
+use fencepost_core::engine::program;
+use fencepost_fixtures::program::{escape_markdown, printable};
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
 use super::answer::{Answer, Caveat};
-use super::details::established;
-use super::markdown::{code_block, escaped, page, row};
-use super::summary::{self, Summary};
+use super::details;
+use super::markdown::{code_block, page, row};
+use super::summary::Summary;
 use super::table::notices;
 
 /// A longer description of the harm does not fit a table's cell.
@@ -19,34 +19,34 @@ const LONGEST_HARM: usize = 120;
 
 /// One suite per protocol and one test per question.
 pub(crate) fn junit(summary: &Summary<'_>) -> String {
-    let Summary { outcome, answers, program, .. } = summary;
-    let (mut report, mut repeats) = (Report::new(*program), HashMap::new());
-    for answers in answers.chunk_by(|a, b| a.run.protocol == b.run.protocol) {
-        let mut suite = TestSuite::new(answers[0].run.protocol);
-        suite.add_properties(outcome.assumptions.iter().map(|text| ("assumptions", text.as_str())));
+    let Summary { outcome, answers, .. } = summary;
+    let (mut report, mut repeats) = (Report::new(program()), HashMap::new());
+    for answers in answers.chunk_by(|a, b| a.run.job.protocol == b.run.job.protocol) {
+        let mut suite = TestSuite::new(answers[0].run.job.protocol);
+        suite.add_properties(outcome.plan.assumptions.iter().map(|text| ("assumptions", text.as_str())));
         for answer @ Answer { run, .. } in answers {
             let mut status = TestCaseStatus::success();
             if let Some(failure) = answer.failure() {
-                let is_decided = run.unviolated.is_some() && outcome.unexpected(run).next().is_some();
+                let is_decided = run.unviolated.is_some() && run.unexpected().next().is_some();
                 status = TestCaseStatus::non_success(if is_decided {
                     NonSuccessKind::Failure
                 } else {
                     NonSuccessKind::Error
                 });
-                status.set_message(failure).set_description(summary::question(outcome, answer, false));
+                status.set_message(failure).set_description(summary.question(answer, false));
             }
             // An edit of a file changes its configuration's name, and a dashboard would then lose the test's history.
-            let (name, class) = match run.file {
-                Some(_) => (answer.name.as_str(), format!("{} ({})", run.protocol, answer.name)),
-                None => (run.subject.name(), run.protocol.to_owned()),
+            let (name, class) = match run.file() {
+                Some(_) => (answer.name.as_str(), format!("{} ({})", run.job.protocol, answer.name)),
+                None => (run.subject.name(), run.job.protocol.to_owned()),
             };
             // Dashboards show only one of the tests that have the same class and name.
             let count = *repeats.entry(name).and_modify(|count| *count += 1).or_insert(1);
             let mut case = TestCase::new(name, status);
             case.set_classname(if count > 1 { format!("{class} #{count}") } else { class });
-            case.set_time(Duration::from_secs_f64(outcome.verdicts(run)[0].seconds));
-            case.add_properties(answer.caveats.iter().map(|(kind, text)| (kind.to_string(), text.clone())));
-            case.set_system_out(established(outcome, run));
+            case.set_time(Duration::from_secs_f64(run.summary().seconds));
+            case.add_properties(answer.caveats().into_iter().map(|(kind, text)| (kind.to_string(), text)));
+            case.set_system_out(if run.passes() { summary.question(answer, true) } else { details::scope(run) });
             suite.add_test_case(case);
         }
         report.add_test_suite(suite);
@@ -54,7 +54,7 @@ pub(crate) fn junit(summary: &Summary<'_>) -> String {
     // A stale matrix or an unreached label fails the check although every configuration may pass.
     let looks_green = outcome.conclusion().exit_code() != 0 && report.failures + report.errors == 0;
     if looks_green || outcome.report.cut || !outcome.report.stale.is_empty() || !outcome.report.dead.is_empty() {
-        report.add_test_suite(whole_run(NonSuccessKind::Failure, &result(summary), &notices(&outcome.report, program)));
+        report.add_test_suite(whole_run(NonSuccessKind::Failure, &result(summary), &notices(&outcome.report)));
     }
     report.to_string().expect("writing XML to a string cannot fail")
 }
@@ -69,8 +69,8 @@ fn whole_run(kind: NonSuccessKind, message: &str, description: &str) -> TestSuit
 /// A table of the questions, then each failure, and then the details, folded.
 pub(crate) fn markdown(summary: &Summary<'_>) -> String {
     let Summary { outcome, answers, .. } = summary;
-    let has = |kind: Caveat| answers.iter().flat_map(|answer| &answer.caveats).any(|(own, _)| *own == kind);
-    let sampled = if outcome.runs.iter().all(|run| run.subject.walks().is_some()) {
+    let has = |kind: Caveat| answers.iter().flat_map(Answer::caveats).any(|(own, _)| own == kind);
+    let sampled = if outcome.runs().iter().all(|run| run.subject.walks().is_some()) {
         "only sampled: not violated on random walks"
     } else {
         "some configurations were only sampled"
@@ -82,65 +82,57 @@ pub(crate) fn markdown(summary: &Summary<'_>) -> String {
     ];
     let notes = notes.into_iter().filter(|(kind, _)| outcome.conclusion().exit_code() == 0 && has(*kind));
     let title = notes.fold(format!("Model check: {}", result(summary)), |title, (_, note)| format!("{title}; {note}"));
-    let rows: String = summary.alone().map(table_row).collect();
+    let alone = || answers.iter().filter(|one| summary.is_alone(one));
+    let rows: String = alone().map(table_row).collect();
     let others =
         Some(summary.problems() + &summary.comparisons() + &summary.rest(false)).filter(|text| !text.is_empty());
-    let failures = answers.iter().filter(|one| one.counterexample.is_some() || !one.passes && summary.is_alone(one));
-    let passes = summary.alone().filter(|one| one.passes).map(|one| caveats(one, &format!("{}: ", one.name)));
+    // A pass needs a section only for its comparison with the baseline.
+    let is_told = |one: &&Answer<'_>| {
+        one.run.counterexample.is_some()
+            || summary.is_alone(one) && (!one.run.passes() || one.run.job.baseline.is_some())
+    };
+    let section = |one: &Answer<'_>| {
+        format!("### {}\n\n{}\n", escape_markdown(&one.heading), code_block(&summary.question(one, false)))
+    };
+    let passes = alone().filter(|one| one.run.passes()).map(caveats);
     let passes = Some(passes.collect::<String>()).filter(|list| !list.is_empty());
-    let sections = others.map(|text| code_block(&text) + "\n").into_iter().chain(failures.map(section));
+    let sections =
+        others.map(|text| code_block(&text) + "\n").into_iter().chain(answers.iter().filter(is_told).map(section));
     // A report is read later, when nobody can add --verbose.
-    let details = answers.iter().filter(|one| one.run.resolved.is_some() || one.run.named);
-    let details: String = details.map(|one| established(outcome, one.run)).collect();
-    let details = details + &super::scope::assumptions(&outcome.assumptions);
+    let details = answers.iter().filter(|one| one.run.job.custom.is_some());
+    let details: String = details.map(|one| format!("{}\n{}", one.heading, details::scope(one.run))).collect();
+    let details = details + &super::scope::assumptions(&outcome.plan.assumptions);
     page(&title, &rows, sections.chain(passes.map(|list| list + "\n")), &details)
 }
 
 fn table_row(answer: &Answer<'_>) -> String {
-    let harm = answer.counterexample.as_ref().map(|one| one.harm.clone());
+    let harm = answer.run.counterexample.as_ref().map(|one| one.harm.clone());
     let harm = harm.filter(|harm| harm.len() <= LONGEST_HARM && !answer.is_stuck());
-    let covered = match (&answer.run.telling, answer.not_tried.join(", ")) {
-        (Some(telling), _) => format!("a story of {}", crate::render::steps::counted(telling.story.lines().count())),
-        (None, absent) if absent.is_empty() => answer.tried.join(", "),
-        (None, absent) => format!("{}; not tried: {absent}", answer.tried.join(", ")).trim_start_matches("; ").into(),
+    let [tried, absent] = answer.coverage();
+    let covered = match &answer.run.telling {
+        Some(telling) => format!("a story of {}", crate::render::steps::counted(telling.story.lines().count())),
+        None if absent.is_empty() => tried,
+        None => format!("{tried}; not covered: {absent}").trim_start_matches("; ").into(),
     };
     row(&answer.name, harm.or_else(|| answer.failure()).as_deref(), &covered)
 }
 
-fn section(answer: &Answer<'_>) -> String {
-    let mut out = format!("### {}\n\n", escaped(&answer.heading));
-    let worst = answer.counterexample.iter().map(|_| answer.violations[0].line());
-    for line in answer.problems.iter().chain(&answer.untested).cloned().chain(worst) {
-        let _ = writeln!(out, "{}\n", escaped(&line));
-    }
-    out.extend(answer.run.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
-    out.extend(answer.counterexample.iter().map(crate::check::counterexample::Counterexample::markdown));
-    let mut others = answer.other_violations(false);
-    // Without causes of their own, they are short enough to share a line.
-    if others.len() > 1 && answer.violations[1..].iter().all(|one| one.cause.is_none() || answer.has_same_cause(one)) {
-        others = vec![others.join("; ")];
-    }
-    let others = others.iter().map(|line| format!("- {}\n", escaped(line)));
-    let list: String = others.chain([caveats(answer, "")]).collect();
-    out.extend((!list.is_empty()).then(|| list + "\n"));
-    out.extend(answer.commands.first().map(|(label, command)| format!("{label}\n\n{}\n", code_block(command))));
-    out
-}
-
 /// A list of what qualifies an answer. The title already says that a run was sampled.
-fn caveats(answer: &Answer<'_>, start: &str) -> String {
-    let listed = answer.caveats.iter().filter(|(kind, _)| *kind != Caveat::Sampled);
-    listed.flat_map(|(_, text)| ["- ".to_owned(), escaped(start), escaped(text), "\n".to_owned()]).collect()
+fn caveats(answer: &Answer<'_>) -> String {
+    let listed = answer.caveats().into_iter().filter(|(kind, _)| *kind != Caveat::Sampled);
+    listed
+        .flat_map(|(_, text)| ["- ".to_owned(), escape_markdown(&format!("{}: {text}", answer.name)), "\n".to_owned()])
+        .collect()
 }
 
 /// The reports of a run that has not ended, or has ended with an error. They replace those of an earlier run, which may be
 /// green. `found` has the violations so far, each as a sentence and as an entry of `verdicts`.
-pub(crate) fn failure(program: &str, message: &str, exit_code: u8, found: &[(String, Value)]) -> [String; 3] {
+pub(crate) fn failure(message: &str, exit_code: u8, found: &[(String, Value)]) -> [String; 3] {
     let verdicts: Vec<_> = found.iter().map(|(_, verdict)| verdict).collect();
     let json =
         json!({"verdicts": verdicts, "error": message, "exit_code": exit_code, "version": env!("CARGO_PKG_VERSION")});
     let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
-    let mut report = Report::new(program);
+    let mut report = Report::new(program());
     report.add_test_suite(whole_run(NonSuccessKind::Error, &printable(message), &sentences));
     let markdown =
         page("Model check: FAILED, did not finish", "", [code_block(&format!("{message}\n{sentences}"))], "");
@@ -148,7 +140,7 @@ pub(crate) fn failure(program: &str, message: &str, exit_code: u8, found: &[(Str
 }
 
 fn result(Summary { outcome, answers, .. }: &Summary<'_>) -> String {
-    let failed = answers.iter().filter(|answer| !answer.passes).count();
+    let failed = answers.iter().filter(|answer| !answer.run.passes()).count();
     match outcome.conclusion().exit_code() {
         0 => "passed".to_owned(),
         2 => "FAILED, a question tested nothing".to_owned(),

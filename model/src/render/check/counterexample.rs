@@ -1,8 +1,7 @@
-//! A counterexample as text and as Markdown.
+//! A counterexample as text.
 
 use fencepost_fixtures::program::wrap;
 
-use super::markdown::{code_block, escaped};
 use crate::check::counterexample::Counterexample;
 use crate::render::text::{COLUMNS, numbered, paragraph};
 
@@ -10,12 +9,6 @@ impl Counterexample {
     pub(crate) fn text(&self) -> String {
         let explanation = self.explanation.as_ref().map(|(heading, why)| paragraph(&format!("{heading} {why}")));
         format!("{}{}{}", self.numbered(), paragraph(&self.harm), explanation.unwrap_or_default())
-    }
-
-    pub(crate) fn markdown(&self) -> String {
-        let explanation =
-            self.explanation.iter().map(|(heading, why)| format!("**{heading}** {}\n\n", escaped(why.trim_end())));
-        explanation.chain([format!("{}\n{}\n\n", code_block(&self.numbered()), escaped(&self.harm))]).collect()
     }
 
     fn numbered(&self) -> String {

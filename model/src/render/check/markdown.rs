@@ -1,14 +1,9 @@
 //! The parts of a job's summary in Markdown.
 
-use fencepost_fixtures::program::printable;
+use fencepost_fixtures::program::{escape_markdown, printable};
 
 /// Keeps a summary well below the 1 MiB that GitHub accepts.
 const MOST_BYTES: usize = 500_000;
-
-/// Text that stays text, also in a table's cell.
-pub(crate) fn escaped(text: &str) -> String {
-    fencepost_fixtures::program::escape_markdown(text)
-}
 
 /// An indented code block. A fenced block could be closed early by backticks in the text.
 pub(crate) fn code_block(text: &str) -> String {
@@ -17,8 +12,8 @@ pub(crate) fn code_block(text: &str) -> String {
 
 /// A row of the table. The result of a failure is bold.
 pub(crate) fn row(name: &str, failure: Option<&str>, covered: &str) -> String {
-    let result = failure.map_or_else(|| "ok".to_owned(), |text| format!("**{}**", escaped(text.trim())));
-    format!("| {} | {result} | {} |\n", escaped(name), escaped(covered))
+    let result = failure.map_or_else(|| "PASS".to_owned(), |text| format!("**{}**", escape_markdown(text.trim())));
+    format!("| {} | {result} | {} |\n", escape_markdown(name), escape_markdown(covered))
 }
 
 /// A whole summary. Each section ends in an empty line, and `details` are plain text that stays folded.

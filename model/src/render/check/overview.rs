@@ -21,11 +21,9 @@ pub(super) fn rows(outcome: &Outcome) -> Option<String> {
     for (question, rows) in &designs().overview {
         let _ = writeln!(out, "{question}");
         for Design { evidence: [configuration, property], harm, show } in rows {
-            let run = outcome.runs.iter().find(|run| run.subject.name() == configuration)?;
+            let run = outcome.runs().iter().find(|run| run.subject.name() == configuration)?;
             let answer = match &run.unviolated {
-                _ if outcome.verdicts(run).iter().any(|one| one.property == *property && one.is_violation()) => {
-                    harm.clone()
-                }
+                _ if run.violation(property).is_some() => harm.clone(),
                 Some(_) => "this run did not reproduce the bug".to_owned(),
                 None => "undecided: the run was cut short".to_owned(),
             };
@@ -43,12 +41,12 @@ pub(super) fn rest(outcome: &Outcome) -> String {
         |protocol| designs().overview.values().flatten().any(|row| Name::of(&row.evidence[0]).protocol == protocol);
     let others = MODELS
         .iter()
-        .filter(|one| !has_rows(one.name()) && outcome.runs.iter().any(|run| run.subject.model() == one.name()));
+        .filter(|one| !has_rows(one.name()) && outcome.runs().iter().any(|run| run.subject.model() == one.name()));
     let others: Vec<_> = others.map(|model| model.subject.to_owned()).collect();
     let also = if others.is_empty() { String::new() } else { wrapped("Also checked:", 2, others) };
     let is_partial = |run: &&Run| run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
-    let (all, partial) = (outcome.runs.len(), outcome.runs.iter().filter(is_partial).count());
-    let sampled = match outcome.runs.iter().filter(|run| run.subject.walks().is_some()).count() {
+    let (all, partial) = (outcome.runs().len(), outcome.runs().iter().filter(is_partial).count());
+    let sampled = match outcome.runs().iter().filter(|run| run.subject.walks().is_some()).count() {
         0 => String::new(),
         count => format!(", and {count} were only sampled"),
     };
@@ -59,11 +57,11 @@ pub(super) fn rest(outcome: &Outcome) -> String {
 }
 
 /// One protocol's findings, the properties that each variant violates, and what the runs left open.
-pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
+pub(super) fn protocol(runs: &[&Run]) -> String {
     let fixed =
         Shipped::named(runs[0].subject.model()).map(|shipped| shipped.fixed).filter(|name| !name.starts_with("kafka-"));
     let (mut violated, mut mutants) = (IndexMap::<_, BTreeSet<_>>::new(), IndexMap::new());
-    for (run, verdict) in runs.iter().flat_map(|run| outcome.verdicts(run).iter().map(move |verdict| (run, verdict))) {
+    for (run, verdict) in runs.iter().flat_map(|run| run.judged.verdicts.iter().map(move |verdict| (run, verdict))) {
         match Name::of(run.subject.name()) {
             Name { mutant: Some(mutant), .. } if matches!(verdict.expected, Answer::FailsIn(_)) => {
                 *mutants.entry(mutant).or_insert(true) &= verdict.as_expected;
@@ -79,7 +77,7 @@ pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
     let is_shown = |run: &&Run, finding: &fencepost_core::findings::Finding| {
         finding.shows_in(run.subject.model(), run.subject.name())
-            && outcome.verdicts(run).iter().any(Verdict::is_violation)
+            && run.judged.verdicts.iter().any(Verdict::is_violation)
     };
     let findings = FINDINGS.iter().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
     let sampled =
@@ -93,7 +91,7 @@ pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     lists.extend(violated.into_iter().map(|(variant, names)| (format!("{variant} violates"), names)));
     lists.retain(|(_, items)| !items.is_empty());
     let lists: String = lists.into_iter().map(|(start, items)| wrapped(&format!("  {start}"), 6, items)).collect();
-    format!("{}: {}{mutants}\n{lists}", runs[0].protocol, configurations(runs.len()))
+    format!("{}: {}{mutants}\n{lists}", runs[0].job.protocol, configurations(runs.len()))
 }
 
 pub(super) fn configurations(count: usize) -> String {

@@ -1,56 +1,30 @@
-//! Formats a check's report as a table of verdicts, the unexpected counterexamples, and the totals.
+//! The table of verdicts, and the notices and totals that both formats print.
 
 use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
-use fencepost_fixtures::program::ledger::Conclusion;
+use fencepost_core::engine::program;
 
-use super::details::{Explained, established, unchecked, warnings};
 use crate::check::outcome::Outcome;
-use crate::check::plan::Decider;
 use crate::check::progress::short;
-use crate::check::verdict::{Answer, Place, Report, Verdict};
-use crate::render::text::paragraph;
+use crate::check::schedule::Decider;
+use crate::check::verdict::{Answer, Place, Report};
+use crate::render::text::{grouped, paragraph};
 
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const HEAD: Style = Style::new().bold();
 /// Fewer expected fingerprint collisions than this are not worth a note. One search reaches it at 190 million states.
 pub(super) const NOTABLE_COLLISIONS: f64 = 0.001;
 
-/// Formats a number with thousands separators, as in `128,883`.
-#[must_use]
-pub(crate) fn grouped(number: u64) -> String {
-    indicatif::HumanCount(number).to_string()
-}
-
-/// Formats the table, the explanations and the totals. The output stream strips the ANSI colours if necessary.
-pub(crate) fn of_outcome(outcome: &Outcome, program: &str) -> String {
-    let mut verdicts = outcome.report.verdicts.clone();
-    let (mut details, mut explained) = (Vec::new(), Explained::default());
-    for run in &outcome.runs {
-        for verdict in &mut verdicts[run.verdicts.clone()] {
-            verdict.property = run.subject.property_title(&verdict.property);
-        }
-        details.extend(explained.unexpected(outcome, run, program));
-        details.push(if run.own { established(outcome, run) } else { warnings(run) });
-    }
-    details.push(unchecked(&outcome.runs.iter().filter(|run| !run.own).collect::<Vec<_>>()));
-    details.push(super::scope::assumptions(&outcome.assumptions));
-    details.retain(|detail| !detail.is_empty());
-    let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
-    details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));
-    details.join("\n") + &footer(outcome, &outcome.conclusion(), program)
-}
-
 /// Formats the problems that concern no single configuration, such as stale matrix entries and unreached coverage
 /// labels.
-pub(super) fn notices(report: &Report, program: &str) -> String {
+pub(super) fn notices(report: &Report) -> String {
     let mut text = String::new();
     for stale in &report.stale {
         let _ = writeln!(text, "\nstale: {}", fencepost_fixtures::program::printable(stale));
     }
     if !report.stale.is_empty() {
-        let _ = writeln!(text, "`{program} check --all --bless` rewrites the matrix.");
+        let _ = writeln!(text, "`{} check --all --bless` rewrites the matrix.", program());
     }
     if !report.dead.is_empty() {
         text.push('\n');
@@ -67,15 +41,9 @@ pub(super) fn notices(report: &Report, program: &str) -> String {
     text
 }
 
-fn footer(outcome: &Outcome, conclusion: &Conclusion, program: &str) -> String {
-    let report = &outcome.report;
-    let mut text = notices(report, program) + "\n";
-    places(&mut text, &report.places);
-    text + &totals(outcome, conclusion)
-}
-
-/// Appends one line of statistics per process of a distributed check.
-fn places(text: &mut String, places: &[Place]) {
+/// One line of statistics per process of a distributed check.
+pub(super) fn places(places: &[Place]) -> String {
+    let mut text = String::new();
     for place in places {
         let here = if place.address.is_empty() { String::new() } else { format!(" at {}", place.address) };
         let workers: Vec<String> = place.workers.iter().map(|unique| grouped(*unique)).collect();
@@ -91,6 +59,7 @@ fn places(text: &mut String, places: &[Place]) {
             memory(place.memory_bytes)
         );
     }
+    text
 }
 
 /// Splits a configuration's name into the protocol, variant and bounds columns.
@@ -99,15 +68,16 @@ fn parts(name: &str) -> [&str; 3] {
     std::array::from_fn(|_| parts.next().unwrap_or(""))
 }
 
-/// Formats the verdicts as a table. `symbolic` has the indices of the summary lines whose result came from the symbolic
-/// search.
-fn table(verdicts: &[Verdict], symbolic: &[usize]) -> String {
+/// The output stream strips the ANSI colours if necessary.
+pub(super) fn table(outcome: &Outcome) -> String {
     const HEADER: [&str; 10] =
         ["PROTOCOL", "VARIANT", "BOUNDS", "PROPERTY", "EXPECTED", "FOUND", "STATES", "DEPTH", "SECONDS", "MEMORY"];
-    let rows: Vec<([String; 10], bool)> = verdicts
+    let rows: Vec<([String; 10], bool)> = outcome
+        .runs()
         .iter()
-        .enumerate()
-        .map(|(index, verdict)| {
+        .flat_map(|run| std::iter::repeat_n(run, run.judged.verdicts.len()))
+        .zip(&outcome.report.verdicts)
+        .map(|(run, verdict)| {
             let [protocol, variant, bounds] = parts(&verdict.configuration).map(str::to_owned);
             let word = |answer: Answer| match (answer, verdict.simulated) {
                 (Answer::Holds, Some(_)) => "not violated".to_owned(),
@@ -124,7 +94,7 @@ fn table(verdicts: &[Verdict], symbolic: &[usize]) -> String {
             if verdict.is_summary() && verdict.differences.is_empty() && !verdict.statement.is_empty() {
                 found.clone_from(&verdict.statement);
             }
-            if symbolic.contains(&index) {
+            if verdict.is_summary() && matches!(run.decider, Decider::Symbolic { .. }) {
                 found.push_str(", symbolic");
             }
             if let Some(walks) = verdict.simulated {
@@ -135,7 +105,7 @@ fn table(verdicts: &[Verdict], symbolic: &[usize]) -> String {
                 protocol,
                 variant,
                 bounds,
-                verdict.property.clone(),
+                run.subject.property_title(&verdict.property),
                 word(verdict.expected),
                 found,
                 grouped(verdict.unique),
@@ -180,15 +150,21 @@ fn memory(bytes: u64) -> String {
     if bytes == 0 { "-".to_owned() } else { format!("{} MB", bytes.div_ceil(1_000_000)) }
 }
 
-/// The questions that tested nothing, and the result of the whole check.
-pub(super) fn totals(outcome: &Outcome, conclusion: &Conclusion) -> String {
-    let (report, mut text) = (&outcome.report, String::new());
-    for problem in conclusion.problems() {
+/// The questions that tested nothing, each with what to change.
+pub(super) fn untested(outcome: &Outcome) -> String {
+    let mut text = String::new();
+    for problem in outcome.conclusion().problems() {
         let subject = problem.subject.as_deref().unwrap_or_default();
-        let is_partial = outcome.runs.iter().any(|run| !run.idle_keys.is_empty() && run.heading() == subject);
+        let is_partial = outcome.runs().iter().any(|run| !run.judged.idle_keys.is_empty() && run.heading() == subject);
         let lead = if is_partial { "A CHANGE WAS NOT TESTED" } else { "NOTHING TESTED" };
         let _ = write!(text, "{lead} by {subject}\n{}", paragraph(&problem.message));
     }
+    text
+}
+
+/// The result of the whole check, and its cost.
+pub(super) fn totals(outcome: &Outcome) -> String {
+    let (report, conclusion, mut text) = (&outcome.report, outcome.conclusion(), String::new());
     let all = report.verdicts.len();
     let failures = report.verdicts.iter().filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_))).count();
     let wrong = report.verdicts.iter().filter(|verdict| !verdict.as_expected).count();

@@ -1,0 +1,90 @@
+"""Checks what a hunt says that a change fixes and adds, on the changes whose effect we know.
+
+It must add the flaw of each design that a KIP rejected, and the cost of each patch that we withdrew. Each of our other
+fixes must fix its finding. No change may be blamed for a finding or a known limit that Kafka 4.4 has.
+"""
+
+import argparse
+import re
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+import designs
+from designs import KAFKA, ROOT, Design, read, report
+
+# In the models, these rejected designs violate nothing that Kafka's own design does not.
+WITHOUT_FLAW = {"unknown-epoch-to-high-watermark", "batch-base-after-cut", "client-listener"}
+
+
+@dataclass(frozen=True)
+class Change:
+    name: str
+    design: Design
+    # A part of the sentence about a harm that it must add.
+    flaw: str | None = None
+    # The finding that it must fix.
+    finding: str | None = None
+
+
+def rejected(program: str, model: str) -> Iterator[Change]:
+    """A mutant stays in its own variant. Rules are applied to Kafka 4.4."""
+    for name, proposal in read("model/designs.yaml")["proposals"].items():
+        protocol, design, _ = proposal["configuration"].split("/")
+        variant, _, mutant = design.partition("+")
+        if protocol != model or "property" not in proposal:
+            continue
+        harm = None if name in WITHOUT_FLAW else "violates"
+        if mutant:
+            yield Change(name, Design(model, variant, (), mutant), harm)
+            continue
+        rules = designs.question(program, proposal["configuration"])["rules"]
+        own = {f"{key}={str(value).lower()}" for key, value in rules.items()}
+        flaws = [key.split() for key in read("model/src/cause/rejected.yaml") if set(key.split()) <= own]
+        yield Change(name, Design(model, KAFKA, tuple(rule for flaw in flaws for rule in flaw)), harm)
+
+
+def ours(model: str) -> Iterator[Change]:
+    listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
+    costs = dict(re.findall(rf"^(?:harmful|released) {model}/\S+ (\S+) (.*)", listed, re.MULTILINE))
+    fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
+    for rule in dict.fromkeys([*fixes, *costs]):
+        yield Change(rule, Design(model, KAFKA, (rule,)), costs.get(rule), fixes.get(rule))
+
+
+def problems(args: argparse.Namespace, change: Change) -> list[str]:
+    result = report(args.program, ["hunt", change.design.name, *change.design.flags, f"--effort={args.effort}"])
+    if "error" in result:
+        return [result["error"]]
+    added = [one for one in result["verdicts"] if one["change"] == "added" and not one["permitted"]]
+    fixed = {one["cause"] for one in result["fixed"] if one["change"] == "fixed"}
+    cost = (result["cost"] or {}).get("harm", "")
+    harms = [cost, *(f"violates {name}" for one in added for name in one["properties"])]
+    causes = ", ".join(f"{one['cause']} ({one['property']})" for one in added)
+    print(f"{change.name}: {result['summary']} Fixed: {', '.join(sorted(fixed))}. Added: {causes}. {cost}", flush=True)
+
+    found = [f"it is blamed for {one['cause']}" for one in added if one["finding"] and change.design.variant == KAFKA]
+    if change.finding and change.finding not in fixed:
+        found.append(f"it does not fix {change.finding}")
+    if change.flaw and not any(change.flaw in harm for harm in harms):
+        found.append(f"the hunt misses its flaw: {change.flaw}")
+    if not change.flaw and (added or cost):
+        found.append("it adds a violation")
+    return found
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--effort", type=int, default=60, help="the default equals a hunt's minute on one core")
+    args = designs.arguments(parser)
+    changes = [change for model in args.models for change in [*rejected(args.program, model), *ours(model)]]
+    with ThreadPoolExecutor(args.jobs) as pool:
+        results = list(pool.map(lambda change: problems(args, change), changes))
+    failures = [f"{change.name}: {one}" for change, found in zip(changes, results, strict=True) for one in found]
+    print(f"\n{len(changes)} changes, {len(failures)} problems", *failures, sep="\n")
+    return int(bool(failures))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,154 @@
+//! Decides whether the runs have shown each named bug, whether its fix stops the same steps, and whether the user's changes
+//! to its tables had an effect.
+
+use std::sync::Arc;
+
+use fencepost_core::engine::keys::About;
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::{Registry, Subject};
+
+use super::effects::idle_rule;
+use super::judge::Remark;
+use super::outcome::{Run, run_of};
+use crate::cause::{Case, Lab};
+use crate::route::{BugRun, Column, Comparison, NamedBug, Table};
+
+#[derive(Default)]
+pub(super) struct Confirmations {
+    /// The names of the bugs that appeared, each with a sentence about its fix.
+    pub(super) confirmed: Vec<(String, String)>,
+    pub(super) remarks: Vec<(Arc<dyn Subject>, Remark)>,
+    /// True if a search has ended at its table's rows without the bug, which another property could still show.
+    pub(super) needs_all_states: bool,
+}
+
+impl Confirmations {
+    pub(super) fn of(comparisons: &[Comparison], runs: &[Run], registry: &Registry, limits: &Limits) -> Self {
+        let mut all = Self::default();
+        for comparison in comparisons {
+            comparison.bugs.iter().for_each(|(bug, tables)| all.add_bug(bug, tables, runs, registry));
+            // A finding is the user's own question, which requires these effects itself.
+            if comparison.bugs.iter().all(|(bug, _)| bug.finding().is_none()) {
+                all.remarks.extend(absent_faults(&comparison.tables, runs));
+                all.remarks.extend(idle_change(&comparison.tables, runs, limits));
+            }
+        }
+        all
+    }
+
+    /// A past bug or a known limit must appear. For a finding, the matrix or the user's expectations decide the check.
+    fn add_bug(&mut self, bug: &NamedBug, tables: &[Table], runs: &[Run], registry: &Registry) {
+        let buggy: Vec<_> = tables.iter().filter_map(|table| run_of(runs, table.before())).collect();
+        let is_changed = tables.iter().any(|table| table.changes.is_some());
+        let show = if is_changed { within_own_bounds } else { on_own_steps };
+        let finished = buggy.iter().filter(|run| run.unviolated.is_some());
+        let results: Vec<_> = finished.map(|run| show(bug, run, registry)).collect();
+        let remark = match results.iter().min_by_key(|result| result.is_err()) {
+            Some(Ok(case)) => {
+                let fix = if bug.safe_fix().is_some() { " With its fix alone, the same steps do not." } else { "" };
+                let sentence = format!(
+                    "Its counterexample violates {} in {} steps.{fix}",
+                    case.property_name(),
+                    case.path.steps()
+                );
+                return self.confirmed.push((bug.name(), sentence));
+            }
+            _ if bug.finding().is_some() || results.len() < buggy.len() => return,
+            _ if buggy.iter().any(|run| run.ended_at_rows) => return self.needs_all_states = true,
+            Some(Err(problem)) if is_changed => {
+                Remark::Untested(None, format!("{problem} {}, so they do not test its fix.", bug.name()))
+            }
+            Some(Err(problem)) => Remark::Difference(format!("{} {problem}", bug.name())),
+            None => return,
+        };
+        self.remarks.push((Arc::clone(&buggy[0].subject), remark));
+    }
+}
+
+/// Each fault that the user has switched on must occur in some column, unless a limit has ended a search.
+fn absent_faults(tables: &[Table], runs: &[Run]) -> Vec<(Arc<dyn Subject>, Remark)> {
+    let changed = tables.iter().filter_map(|table| Some((table, table.changes.as_ref()?)));
+    let columns: Vec<_> =
+        changed.clone().flat_map(|(table, _)| &table.columns).filter_map(|(_, custom)| run_of(runs, custom)).collect();
+    let whole =
+        columns.iter().find(|run| !run.ended_at_rows).filter(|_| columns.iter().all(|run| run.unviolated.is_some()));
+    let Some((run, rest)) = whole.and_then(|run| Some((run, run.unviolated.as_ref()?))) else { return Vec::new() };
+    let has_occurred = |key: &str| {
+        let mut observed = columns.iter().filter_map(|run| run.subject.observed());
+        observed.any(|seen| seen.faults.iter().any(|fault| fault.key == key && seen.has(fault)))
+    };
+    let keys = run.job.custom.iter().flat_map(|custom| &custom.bounds).filter(|key| {
+        changed.clone().flat_map(|(_, changes)| &changes.bounds).any(|(name, _)| key.is_named(name))
+            && !has_occurred(&key.name)
+    });
+    let remarks = keys.flat_map(|key| {
+        let absent = rest.absent_faults(&|other| other == key.name).into_iter();
+        absent.map(|sentence| (Arc::clone(&run.subject), Remark::Untested(Some(key.name.clone()), sentence)))
+    });
+    remarks.collect()
+}
+
+/// The user's rules must take effect in some table, unless they only repeat the fix.
+fn idle_change(tables: &[Table], runs: &[Run], limits: &Limits) -> Option<(Arc<dyn Subject>, Remark)> {
+    let changed = tables.iter().filter_map(|table| run_of(runs, table.column(Column::Change)?));
+    let pairs = changed.filter_map(|run| Some((run, run.job.custom.as_ref()?, run.job.baseline.as_ref()?)));
+    let remarks =
+        pairs.filter(|(_, with, without)| with.subject.name() != without.subject.name()).map(|(run, with, without)| {
+            let is_own =
+                |rule: &&About| !without.rules.iter().any(|other| other.name == rule.name && other.value == rule.value);
+            let keys: Vec<_> = with.rules.iter().filter(is_own).map(|rule| rule.name.as_str()).collect();
+            run.unviolated.as_ref()?;
+            Some((Arc::clone(&run.subject), idle_rule(&keys.join(", "), [with, without], None, limits)?))
+        });
+    remarks.collect::<Option<Vec<_>>>()?.into_iter().next()
+}
+
+/// True if the steps no longer violate their property with the fix, or if the bug has no fix to try.
+fn is_stopped(bug: &NamedBug, case: &Case, lab: &Lab<'_>) -> bool {
+    bug.fix.as_ref().is_none_or(|fix| !lab.survives(case, [fix]))
+}
+
+/// The bug's counterexample, if its fix stops that.
+fn on_own_steps(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
+    let (lab, subject, BugRun { property, path, .. }) = (Lab::quick(registry), &run.subject, &bug.shortest);
+    let violation = || {
+        let (_, _, shortest) = run.paths().find(|(_, id, _)| id == property)?;
+        let script = subject.stored_script(path.as_ref().unwrap_or(shortest)).ok()?;
+        lab.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, &script)
+    };
+    let case = violation().ok_or("does not appear")?;
+    if is_stopped(bug, &case, &lab) { Ok(case) } else { Err("remains with its fix") }
+}
+
+/// A violation of the run that has the bug as its cause, and that its fix stops.
+fn within_own_bounds(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
+    let (lab, subject) = (Lab::quick(registry), run.subject.as_ref());
+    let BugRun { configuration, property, path } = &bug.shortest;
+    let mut found: Vec<_> = run.paths().filter_map(|(_, id, path)| lab.case_at(subject, path, id)).collect();
+    found.sort_by_key(|case| case.property_id() != property);
+    let has_the_bug = |case: &&Case| {
+        // A brief table names only the causes of its rows.
+        let diagnosis = run.causes.get(case.property_id()).cloned().unwrap_or_else(|| lab.diagnose(case));
+        // The caller has seen the bug's fix stop these steps. For the bug's own property, that is enough unless they are
+        // known to have another cause.
+        if diagnosis.known().is_some() { bug.is_cause(&diagnosis) } else { case.property_id() == property }
+    };
+    // A shorter violation with another cause can hide the bug's own steps.
+    let hidden = || {
+        let hiding = found.first().filter(|case| case.property_id() == property)?;
+        let usual = match path {
+            Some(path) => lab.case_at(registry.resolve(configuration).ok()?.as_ref(), path, property),
+            None => lab.shortest(&Question::parse(configuration).ok()?, hiding.property, &lab.limits).ok()?,
+        };
+        lab.moved(&usual?, hiding.question.clone())
+    };
+    let is_fixed = |case: &Case| is_stopped(bug, case, &lab);
+    let shown =
+        found.iter().filter(|case| is_fixed(case)).find(has_the_bug).cloned().or_else(|| hidden().filter(is_fixed));
+    shown.ok_or(match found.iter().any(|case| case.property_id() == property) {
+        _ if subject.walks().is_some() => "These random walks do not show the bug",
+        true => "These bounds show another cause, and not the bug",
+        false => "These bounds are too small to show the bug",
+    })
+}

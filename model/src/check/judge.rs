@@ -1,0 +1,181 @@
+//! Decides the verdict of each run. Nothing changes it afterwards.
+
+use std::sync::Arc;
+
+use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::runs::Shortest;
+use fencepost_core::registry::{Registry, Subject};
+
+use super::Options;
+use super::outcome::{Run, run_of};
+use super::own::ExpectedVerdict;
+use super::plan::Expects;
+use super::verdict::{Answer, Verdict, differences};
+use crate::cause::Diagnosis;
+
+/// What is wrong with a run, besides its violations.
+#[derive(Clone)]
+pub(super) enum Remark {
+    /// It fails the run.
+    Difference(String),
+    /// The run, or this key of the user's, tested nothing.
+    Untested(Option<String>, String),
+    /// A limit has ended an experiment that the verdict needs.
+    Cut(Cut, String),
+}
+
+#[derive(Default)]
+pub(crate) struct Judgement {
+    /// The summary line, and then one line per property that fails or is expected to.
+    pub(crate) verdicts: Vec<Verdict>,
+    /// Why the run tested nothing, and what to change.
+    pub(crate) untested: Option<String>,
+    /// The user's faults and rules that had no effect, if those are the reason.
+    pub(crate) idle_keys: Vec<String>,
+    /// The causes of expected violations that their `fails because` does not name.
+    pub(crate) refused_causes: Vec<Diagnosis>,
+    /// The ids of the properties whose violations its baseline does not have.
+    pub(crate) added: Vec<&'static str>,
+    /// Enabled faults that never occurred, and missing work.
+    pub(crate) warnings: Vec<String>,
+}
+
+pub(super) struct Judge<'a> {
+    pub(super) registry: &'a Registry,
+    pub(super) options: &'a Options,
+    pub(super) runs: &'a [Run],
+    /// What the named bugs have against some runs.
+    pub(super) remarks: &'a [(Arc<dyn Subject>, Remark)],
+}
+
+impl Judge<'_> {
+    pub(super) fn judge(&self, run: &Run) -> Judgement {
+        let (registry, limits) = (self.registry, &self.options.limits);
+        let (added, mut refused_causes) = (self.added(run), Vec::new());
+        let violations = run.results.shortest.iter().map(|(index, found)| self.violation(run, *index, found, &added));
+        let violations: Vec<_> = violations.collect();
+        let of_row = run.row.iter().flat_map(|row| differences(run, row));
+        let ignored = run
+            .counted()
+            .ignored
+            .iter()
+            .map(|event| format!("a handler neither changes state nor sends a message: {event}"));
+        let of_story =
+            run.own().zip(run.telling.as_ref()).and_then(|(own, telling)| telling.difference(&own.expected, run));
+        let mut remarks: Vec<_> = of_story.into_iter().chain(of_row).chain(ignored).map(Remark::Difference).collect();
+        let has_violation = violations.iter().any(|one| !one.as_expected);
+        let of_bugs = self.remarks.iter().filter(|(subject, _)| Arc::ptr_eq(subject, &run.subject));
+        remarks.extend(of_bugs.map(|(_, remark)| remark.clone()));
+        if let Some(own) = run.own() {
+            remarks.extend(own.differences(run).into_iter().map(Remark::Difference));
+            remarks.extend(own.other_causes(run, &mut refused_causes, registry, limits));
+            remarks.extend(own.missing_evidence(run, registry).map(|advice| Remark::Untested(None, advice)));
+            if remarks.is_empty() && !has_violation {
+                remarks = own.missing_effects(run, registry, limits);
+            }
+        }
+        let (mut cut, mut sentences, mut untested, mut idle_keys) =
+            (run.counted().cut, Vec::new(), Vec::new(), Vec::new());
+        for remark in remarks {
+            match remark {
+                Remark::Difference(sentence) => sentences.push(sentence),
+                Remark::Cut(limit, sentence) => {
+                    cut = cut.or(Some(limit));
+                    sentences.push(sentence);
+                }
+                // A violation is the more useful result.
+                Remark::Untested(Some(_), _) if has_violation => {}
+                Remark::Untested(key, sentence) => {
+                    idle_keys.extend(key);
+                    untested.push(sentence);
+                }
+            }
+        }
+        let mut warnings = run.warnings();
+        warnings.retain(|warning| !untested.contains(warning));
+        untested.extend(run.own().filter(|_| !idle_keys.is_empty()).map(|own| own.advice_on(&idle_keys)));
+        let verdicts = [vec![self.summary(run, cut, sentences)], violations].concat();
+        let untested = Some(untested.join(" ")).filter(|text| !text.is_empty());
+        Judgement { verdicts, untested, idle_keys, refused_causes, added, warnings }
+    }
+
+    /// The baseline has a violation too if the same steps violate the property there, or if its own has the same cause.
+    fn added(&self, run: &Run) -> Vec<&'static str> {
+        let Some(baseline) = &run.job.baseline else { return Vec::new() };
+        let Some(other) = run_of(self.runs, baseline) else { return Vec::new() };
+        let has_cause =
+            |id: &str| run.causes.get(id).zip(other.causes.get(id)).is_some_and(|(own, its)| own.name() == its.name());
+        let is_added = |(index, id, path): &(usize, &'static str, &Indices)| {
+            !has_cause(id) && other.subject.follow(&run.subject.script(path), *index).is_none()
+        };
+        run.paths().filter(is_added).map(|(_, id, _)| id).collect()
+    }
+
+    fn summary(&self, run: &Run, cut: Option<Cut>, differences: Vec<String>) -> Verdict {
+        let (counted, found) = (run.counted(), cut.map_or(Answer::Holds, Answer::Cut));
+        let is_known = run.row.is_some() || run.job.expects != Expects::Matrix || self.options.bless;
+        let some_fail = counted.failed != 0 || run.row.as_ref().is_some_and(|row| !row.fails.is_empty());
+        Verdict {
+            configuration: run.subject.name().to_owned(),
+            property: if some_fail { "others" } else { "all" }.to_owned(),
+            statement: run.unviolated.as_ref().map(super::scope::Unviolated::caveat).unwrap_or_default(),
+            expected: if is_known { Answer::Holds } else { Answer::Unknown },
+            found,
+            as_expected: is_known && found == Answer::Holds && differences.is_empty(),
+            differences,
+            ignored: counted.ignored.clone(),
+            path: None,
+            steps: Vec::new(),
+            unique: counted.progress.unique,
+            generated: counted.progress.generated,
+            depth: None,
+            simulated: run.subject.walks(),
+            seconds: counted.cost.seconds,
+            memory_bytes: counted.cost.memory_bytes,
+        }
+    }
+
+    fn violation(&self, run: &Run, index: usize, shortest: &Shortest, added: &[&str]) -> Verdict {
+        let property = run.subject.properties()[index];
+        let found = match (&shortest.path, shortest.cut) {
+            (Some(path), _) => Answer::FailsIn(path.steps() as u64),
+            (None, cut) => cut.map_or(Answer::Holds, Answer::Cut),
+        };
+        let accepted = if shortest.path.is_some() { found } else { Answer::Holds };
+        let expected = match (run.job.expects, run.own().and_then(|own| own.expected.verdicts.get(&index))) {
+            _ if self.options.bless => found,
+            (Expects::Matrix, _) => run.row.as_ref().map_or(Answer::Unknown, |row| {
+                row.fails.get(property.id).map_or(Answer::Holds, |steps| Answer::FailsIn(*steps))
+            }),
+            (Expects::Question, Some(ExpectedVerdict::FailsIn(steps))) => Answer::FailsIn(*steps),
+            (Expects::Baseline, _) if !added.contains(&property.id) => accepted,
+            (Expects::Question, Some(ExpectedVerdict::Fails)) | (Expects::Anything | Expects::Nothing, _) => accepted,
+            (Expects::Question | Expects::Baseline, _) => Answer::Holds,
+        };
+        let difference = (run.counted().failed >> index & 1 == 1 && shortest.path.is_none()).then(|| {
+            let title = run.subject.property_title(property.id);
+            format!("{title} is violated, but the search was cut short before it had the counterexample")
+        });
+        let steps = run.results.narrated.get(&index).filter(|_| !matches!(expected, Answer::FailsIn(_)));
+        Verdict {
+            configuration: run.subject.name().to_owned(),
+            property: property.id.to_owned(),
+            statement: property.statement.to_owned(),
+            expected,
+            found,
+            as_expected: expected == found,
+            differences: difference.into_iter().collect(),
+            ignored: None,
+            path: shortest.path.as_ref().map(ToString::to_string),
+            steps: steps.cloned().unwrap_or_default(),
+            unique: shortest.progress.unique,
+            generated: shortest.progress.generated,
+            // The search measures depth in states, including the initial one. The report uses steps.
+            depth: run.subject.walks().is_none().then(|| shortest.progress.depth.saturating_sub(1)),
+            simulated: run.subject.walks(),
+            seconds: shortest.cost.seconds,
+            memory_bytes: shortest.cost.memory_bytes,
+        }
+    }
+}

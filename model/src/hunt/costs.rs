@@ -1,0 +1,42 @@
+//! The costs of a change that no property names, such as a partition that stays without a leader.
+//!
+//! The design and its baseline get the same events within the plan's `compared` bounds. The change has a cost if it can end
+//! worse than the baseline does under any order of its own steps.
+
+use std::time::Duration;
+
+use fencepost_core::engine::comparison::{Harm, Harmful, compare};
+use fencepost_core::registry::custom::Question;
+
+use super::plan::Change;
+use super::{Entry, Hunt};
+
+/// Each second of a hunt allows graphs of this many states, up to [`MOST_STATES`].
+const STATES_PER_SECOND: u64 = 20_000;
+const MOST_STATES: u64 = 400_000;
+
+pub(crate) struct Cost {
+    /// The name of the user's design within the bounds.
+    pub(crate) configuration: String,
+    pub(crate) harmful: Harmful,
+}
+
+impl Hunt<'_> {
+    /// The first cost that is not among the added `entries`, after a hunt of this `length`.
+    pub(super) fn cost(&self, entries: &[Entry], length: Duration) -> Option<Cost> {
+        let baseline = self.baseline.as_ref()?;
+        let most = usize::try_from(MOST_STATES.min(STATES_PER_SECOND.saturating_mul(length.as_secs().max(1)))).ok()?;
+        let is_added = |name| entries.iter().any(|entry| entry.is_added() && entry.properties.contains(&name));
+        self.plan.compared.iter().take_while(|_| self.lab.limits.stopped().is_none()).find_map(|bounds| {
+            let named = Question::parse(&format!("{}/fixed/{bounds}", self.design.protocol)).ok()?;
+            let (question, own) =
+                self.within(Change::between(&self.general, &self.lab.registry.customize(&named).ok()?))?;
+            // Both sides have the user's settings, because only equal bounds have the same events.
+            let other = self.lab.registry.customize(&baseline.own(&question)).ok()?;
+            (other.subject.name() != own.subject.name()).then_some(())?;
+            let harmful = compare(&other.subject.graph(most)?, &own.subject.graph(most)?).err()?;
+            let is_listed = matches!(harmful.harm, Harm::Violates(name) if is_added(name));
+            (!is_listed).then(|| Cost { configuration: own.subject.name().to_owned(), harmful })
+        })
+    }
+}

@@ -1,0 +1,84 @@
+//! What a change fixes and adds, in `hunt` and in `check`. The laws of that comparison are tested in `hunt/laws.rs`.
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+const HUNT: &str = "--effort 1 --threads 1 --fail-on new --report r.json --junit j --markdown m";
+
+#[test]
+fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {
+    let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0, this fixes 2 bugs and adds");
+    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {HUNT}");
+    let text = expect(&folder, &hunt, 1, &["PASS  Fixed: Known finding late-subscription", "The designs part at step"]);
+    assert!(text.starts_with(sentence), "{text}");
+    assert!(["j", "m"].iter().all(|file| read(&folder, file).contains(sentence)));
+    let report = folder.report();
+    let all = ["verdicts", "fixed"].into_iter().flat_map(|key| report[key].as_array().expect("a list"));
+    for entry in all {
+        assert_eq!(entry["new"], entry["change"] == "added", "{entry}");
+        if entry["change"] != "unchanged" {
+            let command = entry["command"].as_str().expect("a command").trim_start_matches("fencepost-model ");
+            expect(&folder, command, 0, &[entry["name"].as_str().expect("a name")]);
+        }
+    }
+}
+
+#[test]
+fn a_hunt_adds_a_cost_that_no_property_names() {
+    let folder = Folder::new();
+    let hunt = format!("hunt controller/4.4 --rule deletion_waits_for_fenced=true {HUNT}");
+    expect(&folder, &hunt, 1, &["fixes 1 bug and adds 1", "ends without a response to DeleteRecords"]);
+    assert!(folder.report()["cost"]["events"].is_array() && read(&folder, "j").contains("<failure"));
+}
+
+#[test]
+fn a_hunt_must_reach_the_users_rule_and_fault() {
+    for (change, problem) in [
+        ("fencing/4.4 --rule KIP-1251=undone --set commits=0 --set transactions=0", "took no effect"),
+        ("replication/fixed --set lossy=A --set crashes=0", "never occurred"),
+    ] {
+        expect(&Folder::new(), &format!("hunt {change} {HUNT}"), 2, &[problem]);
+    }
+}
+
+#[test]
+fn a_kips_table_has_a_column_for_the_change_on_top_of_the_kip() {
+    let folder = Folder::new();
+    expect(
+        &folder,
+        "check KIP-279 --rule KIP-320=applied",
+        0,
+        &["with the change", "0 broken; with the change, 1 property fixed"],
+    );
+    expect(&folder, "check KIP-1251 --rule commit_check=none", 1, &["with the change", "FAIL  "]);
+    expect(&folder, "check KIP-279 --rule future_replica=asks-once", 2, &["took no effect"]);
+    expect(&folder, "check KIP-279 --set lossy=A", 2, &["never occurred"]);
+}
+
+#[test]
+fn a_question_with_a_rule_has_the_column_of_its_baseline() {
+    let check = "check replication/4.4/fast-fail-over --rule KIP-279=undone --markdown m";
+    let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0: 0 properties fixed");
+    expect(&folder, check, 1, &[sentence, "with the change"]);
+    assert!(read(&folder, "m").contains(sentence));
+}
+
+#[test]
+fn a_design_without_bounds_leads_to_its_hunt() {
+    expect(
+        &Folder::new(),
+        "check fencing/4.4 --rule commit_check=none",
+        2,
+        &["hunt fencing/4.4 --rule commit_check=none"],
+    );
+}
+
+#[test]
+fn an_expectation_that_cannot_apply_is_refused() {
+    for (expected, problem) in [("untested: [comits]", "did you mean commits"), ("consumer: stuck", "consumer")] {
+        let (folder, file) =
+            (Folder::new(), format!("configuration: fencing/4.4\nsteps: [commit a]\nexpect: {{{expected}}}"));
+        std::fs::write(folder.0.path().join("q.yaml"), file).expect("written");
+        expect(&folder, "check q.yaml", 2, &[problem]);
+    }
+}
