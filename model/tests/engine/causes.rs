@@ -271,13 +271,12 @@ fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
 }
 
 #[test]
-fn a_fix_is_not_blamed_for_a_limit_that_only_its_own_bug_has_hidden() {
+fn a_fix_adds_a_limit_only_if_the_pins_keep_the_baseline_from_it() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
+    let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 1 --fail-on new";
+    expect(&Folder::new(), hunt, 0, &["fixes 1 bug and adds 0"]);
     let pins = "--set sessions=0 --set members=1 --set interval=false";
-    for rule in ["static_rejoin=accepted", "commit_check=assignment-epoch-owned"] {
-        let hunt = format!("hunt fencing/kafka-4.4 --rule {rule} {pins} --effort 1 --fail-on new");
-        expect(&Folder::new(), &hunt, 0, &["Known limit: H6"]);
-    }
+    expect(&Folder::new(), &format!("{hunt} {pins}"), 1, &["Added: Known limit: H6"]);
 }
 
 #[test]

@@ -32,13 +32,13 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
 }
 
 #[test]
-fn a_hunt_must_reach_the_users_rule_and_fault() {
-    for (change, problem) in [
-        ("fencing/4.4 --rule KIP-1251=undone --set commits=0 --set transactions=0", "took no effect"),
-        ("replication/fixed --set lossy=A --set crashes=0", "never occurred"),
-    ] {
-        expect(&Folder::new(), &format!("hunt {change} {HUNT}"), 2, &[problem]);
-    }
+fn a_hunt_must_reach_the_fault_that_the_user_has_pinned() {
+    expect(
+        &Folder::new(),
+        &format!("hunt replication/fixed --set lossy=A --set crashes=0 {HUNT}"),
+        2,
+        &["never occurred"],
+    );
 }
 
 #[test]

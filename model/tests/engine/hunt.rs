@@ -70,7 +70,7 @@ fn a_limit_of_a_fix_is_not_reported_for_a_design_without_that_fix() {
     let hunt = format!("hunt {design}:offsets=2:rolls=1:clock=3:producers=0 --time-limit 600");
     let (folder, until) = (Folder::new(), "--until limit-the-fix-stamps-only-tombstones-below");
     expect(&folder, &format!("{hunt} {until}"), 1, &["The fix stamps only"]);
-    let found = violations(&format!("{hunt} {until} --rule stamp=mapped"), 1, &[]);
+    let found = violations(&format!("{hunt} --effort 1 --rule stamp=mapped"), 1, &[]);
     assert!(found.contains("length-of-the-round") && !found.contains("The fix stamps only"), "{found}");
 }
 

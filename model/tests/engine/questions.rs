@@ -71,7 +71,7 @@ fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them(
             &folder,
             &format!("check --config c.yaml --format table --report r.json {flags}"),
             0,
-            &[&format!("{FIXED}:reset=none")],
+            &["lost-suffix:reset=none"],
         );
         assert_eq!(folder.report()["unique"], registered);
     }

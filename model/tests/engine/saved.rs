@@ -186,10 +186,11 @@ fn the_printed_command_saves_a_trace_beside_a_story_of_the_same_name() {
 #[test]
 fn a_hunt_fails_for_a_loss_that_the_settings_of_an_unconditional_file_permit() {
     let file = "configuration: gaps/fixed/general\nset: {unclean.leader.election.enable: true}\nunconditional:";
-    for (is_unconditional, code) in [(false, 0), (true, 1)] {
+    // The setting also adds a finding, so both hunts fail.
+    for is_unconditional in [false, true] {
         let folder = with_file("q.yaml", &format!("{file} {is_unconditional}\n"));
         let text =
-            expect(&folder, "hunt q.yaml --effort 1 --threads 1 --fail-on new", code, &["Permitted by the settings"]);
+            expect(&folder, "hunt q.yaml --effort 1 --threads 1 --fail-on new", 1, &["Permitted by the settings"]);
         assert_eq!(text.contains("The file is unconditional"), is_unconditional, "{text}");
     }
 }
