@@ -138,7 +138,8 @@ impl Checker<'_> {
         // Only the local search collects labels, so a distributed check cannot report unreached ones.
         let whole = plan.is_whole && options.spread.is_none();
         let (judged, others) = plan.jobs.split_at(plan.jobs.partition_point(Job::is_judged));
-        let (mut runs, mut places) = self.search(judged, &matrices, whole, plan.is_brief.then(|| plan.columns()))?;
+        let (mut runs, mut places) =
+            self.search(judged, &matrices, whole, plan.is_brief.then(|| plan.columns()).as_ref())?;
         let is_cut = |runs: &[Run]| runs.iter().any(|run| run.results.cut().is_some());
         let mut confirmations = Confirmations::of(&plan.comparisons, &runs, registry, &options.limits);
         if confirmations.needs_all_states && !is_cut(&runs) {
@@ -187,7 +188,7 @@ impl Checker<'_> {
         jobs: &[Job],
         matrices: &[(&Entry, Matrix)],
         whole: bool,
-        columns: Option<Columns>,
+        columns: Option<&Columns>,
     ) -> Result<(Vec<Run>, Vec<Place>), CheckError> {
         let (options, watcher) = (self.options, (self.watcher)(jobs));
         let item = |job: &Job| {
@@ -210,7 +211,7 @@ impl Checker<'_> {
         let items: Vec<_> = jobs.iter().map(|job| item(job)).collect();
         let short = look::options(options).filter(|_| jobs.len() + stories.len() > 1);
         let looks: Vec<_> = stories.iter().map(|job| Some(story::execute(job, &item(job), short.as_ref()?))).collect();
-        let method = Method { engine: self.engine, columns: columns.as_ref() };
+        let method = Method { engine: self.engine, columns };
         let ((results, deciders), places) = match &options.spread {
             Some(spread) => {
                 let (exhaustive, sampled) =

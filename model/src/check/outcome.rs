@@ -62,7 +62,9 @@ impl Run {
     ) -> Self {
         let (subject, counted) =
             (job.subject.as_ref(), results.counted.as_ref().expect("every configuration is counted"));
-        row.iter_mut().for_each(|row| decider.adapt(row, subject, counted));
+        if let Some(row) = &mut row {
+            decider.adapt(row, subject, counted);
+        }
         let (mut unviolated, ended_at_rows) =
             (Unviolated::of(subject, counted), has_failed_rows && results.cut().is_none());
         if let (Some(rest), Decider::Lean { unchecked }) = (&mut unviolated, decider) {

@@ -206,7 +206,7 @@ pub(super) fn differences(run: &Run, row: &Row) -> Vec<String> {
         }
         match (row.vacuous.iter().any(|name| name == id), counted.applied >> index & 1 == 1) {
             (false, false) => {
-                differences.push(format!("{title} is not exercised: no state has the situation that it describes"))
+                differences.push(format!("{title} is not exercised: no state has the situation that it describes"));
             }
             (true, true) => differences.push(format!("{title} is exercised, but the matrix says that it is not")),
             _ => {}

@@ -68,7 +68,9 @@ impl Hunt<'_> {
         let is_equal = |(_, own): &(Question, Custom)| Change::between(&case.custom, own).0.is_empty();
         let equal = self.within(bounds.clone()).filter(is_equal);
         let mut all = equal.map_or_else(|| self.bounds_of(&bounds, &case.custom), |equal| vec![equal]);
-        all.iter_mut().for_each(|(question, _)| question.unconditional = case.question.unconditional);
+        for (question, _) in &mut all {
+            question.unconditional = case.question.unconditional;
+        }
         all
     }
 
@@ -207,7 +209,7 @@ impl Hunt<'_> {
         // Without a later fix, a finding's steps can reach only another of its harms.
         let harms = cause.finding().into_iter().flat_map(|finding| finding.properties);
         let harms: Vec<_> = harms.filter_map(|id| self.design.subject.find_property(id).ok()).collect();
-        let mut replayed = paths.flat_map(|stored| {
+        let mut replayed = paths.filter_map(|stored| {
             let bounds = self.own_bounds(stored);
             let pinned = self.bounds_of(&bounds, &stored.custom).into_iter().map(|(question, _)| question);
             let mut questions = pinned.chain([Question { bounds: bounds.0, ..self.question.clone() }]);

@@ -127,6 +127,7 @@ pub(crate) enum FailOn {
     New,
 }
 
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(crate) struct Outcome {
     pub(crate) label: Label,
     /// The design in words, without the user's changes.
@@ -259,9 +260,9 @@ impl<'a> Hunt<'a> {
     /// The bounds in `question` are pinned.
     pub(crate) fn new(registry: &'a Registry, question: Question, options: Options) -> Result<Self, QuestionError> {
         let mut hunt = Self::alone(registry, question.clone(), options, None)?;
-        let baseline = baseline_of(&question, &hunt.design);
+        let (baseline, base) = (baseline_of(&question, &hunt.design), question.base);
         let has_settings = hunt.question.bounds.len() > baseline.bounds.len();
-        if has_settings || baseline.base != question.base || !hunt.design.changed_rules.is_empty() {
+        if has_settings || baseline.base != base || !hunt.design.changed_rules.is_empty() {
             // The other pins can be valid only with a setting.
             let with_settings = Question { bounds: hunt.question.bounds.clone(), ..baseline.clone() };
             hunt.set_baseline(baseline).or_else(|_| hunt.set_baseline(with_settings))?;

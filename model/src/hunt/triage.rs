@@ -37,6 +37,7 @@ pub(super) enum Care {
 
 /// A cause, with the most harmful violation that was found for it.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(crate) struct Entry {
     /// It is preliminary until the hunt has ended.
     pub(crate) diagnosis: Diagnosis,

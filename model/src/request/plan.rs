@@ -13,7 +13,7 @@ use crate::check::CheckError;
 use crate::check::own::OwnCheck;
 use crate::check::plan::Plan;
 use crate::error::CliError;
-use crate::route::{Comparison, Proposal, baseline_of, bugs_named};
+use crate::route::{Comparison, NamedBug, Proposal, baseline_of, bugs_named};
 
 const NEEDS_NAME: &str =
     "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
@@ -106,7 +106,7 @@ impl Request<'_> {
         }
         refuse_unsafe_fixes(&changes.rules)?;
         // The designs that a KIP rejected also belong to its ticket and its pull request.
-        let of_bugs = bugs.iter().filter_map(|bug| bug.past()).flat_map(|bug| &bug.names).map(String::as_str);
+        let of_bugs = bugs.iter().filter_map(NamedBug::past).flat_map(|bug| &bug.names).map(String::as_str);
         let mut kips = [name].into_iter().chain(of_bugs.filter(|_| self.alternatives)).filter(|_| !is_file);
         let kip = kips.find_map(|kip| Comparison::of_kip(kip, &changes, self.alternatives, registry).transpose());
         let mut found = Vec::from_iter(kip.transpose()?);

@@ -100,7 +100,7 @@ pub(crate) fn markdown(summary: &Summary<'_>) -> String {
         others.map(|text| code_block(&text) + "\n").into_iter().chain(answers.iter().filter(is_told).map(section));
     // A report is read later, when nobody can add --verbose.
     let details = answers.iter().filter(|one| one.run.job.custom.is_some());
-    let details: String = details.map(|one| format!("{}\n{}", one.heading, details::scope(one.run))).collect();
+    let details: String = details.map(|one| one.heading.clone() + "\n" + &details::scope(one.run)).collect();
     let details = details + &super::scope::assumptions(&outcome.plan.assumptions);
     page(&title, &rows, sections.chain(passes.map(|list| list + "\n")), &details)
 }

@@ -75,7 +75,7 @@ impl Totals {
         match [before, after].map(|run| run.violation(id).is_some()) {
             _ if after.judged.added.contains(&id) => self.broken += 1,
             [false, true] if before.unviolated.is_some() && after.job.baseline.is_none() && !is_kafkas => {
-                self.broken += 1
+                self.broken += 1;
             }
             [true, false] if after.unviolated.is_some() => self.fixed += 1,
             [_, true] => {
