@@ -38,7 +38,7 @@ pub(crate) use case::{Case, Lab, Retelling};
 pub(crate) use diagnosis::Diagnosis;
 pub(crate) use limits::Limit;
 use limits::Limits;
-pub(crate) use mistake::{Mistake, Told};
+pub(crate) use mistake::{Fix, Mistake, Told};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;

@@ -15,6 +15,7 @@ use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::OwnPages;
 use crate::explorer::proxy::View;
+use crate::explorer::report::is_report;
 use crate::explorer::{address, backend, search, server};
 use crate::render::steps::{counted, first_violations};
 use crate::render::trace;
@@ -39,7 +40,7 @@ Examples:
   fencepost-model show lost-ack --format yaml > lost-ack.yaml
   fencepost-model explore --trace lost-ack.yaml")]
 pub(super) struct Arguments {
-    /// A KIP, a Jira id, a finding, a story or question file, a folder of those, a trace id or file, or a configuration
+    /// A KIP, a Jira id, a finding, a story or question file, a folder of those, a JSON report, a trace id or file, or a configuration
     #[arg(value_name = "NAME")]
     config: Option<String>,
     /// Open at the shortest violation of this property
@@ -93,6 +94,10 @@ impl Arguments {
         let folder = self.config.take_if(|name| Path::new(name).is_dir() && is_question(name, registry));
         self.overrides.files.extend(folder.map(PathBuf::from));
         self.config.iter_mut().for_each(|name| self.overrides.take_file(name));
+        let report = self.config.take_if(|name| is_report(name));
+        if report.is_some() && (self.trace.is_some() || self.violates.is_some() || !self.overrides.is_empty()) {
+            return Err(CliError::Usage("a report has its own questions, so it takes no flag that changes one"));
+        }
         let (name, violates) = (self.config.as_deref().unwrap_or_default(), self.violates.as_deref());
         let is_named = !selection::known(name, registry).is_empty() || Proposal::named(name).is_some();
         if let Some(cell) = cell::configuration(name, (violates, self.column), &self.overrides, &self.limits, registry)?
@@ -137,15 +142,18 @@ impl Arguments {
             // The page of a bug is always served.
             (Some(view), _) if named.is_some() => view.title = named.as_ref().map(|page| page.title.clone()),
             (Some(view), Some(chosen)) => match chosen.page(registry) {
-                Some(page) => own.add(None, vec![page.titled(view.title.as_deref())]),
+                Some(page) => own.add(None, view.title.as_deref(), vec![page]),
                 None if chosen.headings.is_empty() => {}
                 None => own.add_plain(None, chosen.plain_run()),
             },
-            (Some(view), None) => own.add(None, Vec::from_iter(page_of(view, registry))),
+            (Some(view), None) => own.add(None, None, Vec::from_iter(page_of(view, registry))),
             (None, _) => {
                 let checks = self.overrides.checks(&[], None, registry)?;
-                let defaults = if has_several { Vec::new() } else { without_stored_results(registry) };
-                own = Questions::answer(&checks, &defaults, self.limits.without_signals(), registry)?.pages;
+                let defaults =
+                    if has_several || report.is_some() { Vec::new() } else { without_stored_results(registry) };
+                let mut questions = Questions::answer(&checks, &defaults, self.limits.without_signals(), registry)?;
+                report.iter().try_for_each(|report| questions.read(Path::new(report)))?;
+                own = questions.pages;
             }
         }
         let (listener, address) = address::listen(&self.address)?;

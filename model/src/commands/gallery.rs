@@ -1,6 +1,6 @@
 //! `fencepost-model gallery`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::{fs, io};
 
@@ -19,6 +19,7 @@ use crate::explorer::catalogue::{Counterexample, counterexamples, linked_finding
 use crate::explorer::manual;
 use crate::explorer::own::{OwnPages, PlainRun};
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
+use crate::explorer::report::is_report;
 use crate::render::check::scope;
 use crate::request::limits::{CUT_SHORT, LimitArgs};
 use crate::request::overrides::Overrides;
@@ -40,7 +41,7 @@ pub(super) struct Arguments {
     /// The directory to write; it must be new, empty or an earlier gallery
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     out: PathBuf,
-    /// Only the KIPs, Jira ids, findings, files, trace ids or configurations that match; any other configuration is searched [default: all]
+    /// Only the KIPs, Jira ids, findings, files, JSON reports, trace ids or configurations that match; any other configuration is searched [default: all]
     #[arg(value_name = "GLOB")]
     globs: Vec<String>,
     #[command(flatten, next_help_heading = "Question")]
@@ -53,9 +54,13 @@ impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
         let files: Vec<_> = self.globs.extract_if(.., |argument| is_question(argument, registry)).collect();
         self.overrides.files.extend(files.into_iter().map(PathBuf::from));
+        let reports: Vec<_> = self.globs.extract_if(.., |argument| is_report(argument)).collect();
+        let is_whole = self.globs.is_empty() && self.overrides.is_empty() && reports.is_empty();
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
         let limits = self.limits.without_signals();
-        let (Questions { pages: own, mut is_cut, .. }, stored) = self.select(limits.clone(), registry)?;
+        let (mut questions, stored) = self.select(is_whole, limits.clone(), registry)?;
+        reports.iter().try_for_each(|report| questions.read(Path::new(report)))?;
+        let Questions { pages: own, mut is_cut, .. } = questions;
         let (pages, mut entries) = (Pages::new(Mode::Static, registry), own.counterexamples);
         let mut texts = entries.iter().map(|entry| pages.counterexample(entry)).collect::<Result<Vec<_>, _>>()?;
         let wanted = entries.len() + stored.len();
@@ -67,7 +72,7 @@ impl Arguments {
             warn(&format!("the time limit left out {} of {wanted} counterexamples", wanted - entries.len()));
             is_cut = true;
         }
-        let complete = self.globs.is_empty() && self.overrides.is_empty() && entries.len() == wanted;
+        let complete = is_whole && entries.len() == wanted;
         let listed = listed_findings(&entries, complete);
         let findings = linked_findings(&entries, &listed);
         // The index comes first, because it marks the directory as a gallery if the run is interrupted.
@@ -107,6 +112,7 @@ impl Arguments {
     /// Returns the pages of the user's questions, and the stored counterexamples that the arguments name.
     fn select<'a>(
         &self,
+        is_whole: bool,
         limits: Limits,
         registry: &'a Registry,
     ) -> Result<(Questions<'a>, Vec<Counterexample>), CliError> {
@@ -131,9 +137,9 @@ impl Arguments {
         }
         let checks = self.overrides.checks(&names, None, registry)?;
         let mut defaults = Vec::new();
-        if self.globs.is_empty() && self.overrides.is_empty() {
+        if is_whole {
             defaults = without_stored_results(registry);
-        } else if checks.is_empty() && globs.is_empty() {
+        } else if checks.is_empty() && globs.is_empty() && !self.overrides.is_empty() {
             return Err(CliError::Usage(NEEDS_NAME));
         } else {
             stored.retain(|entry| selects(entry, &globs));
@@ -192,6 +198,12 @@ impl<'a> Questions<'a> {
         Ok(all)
     }
 
+    /// Adds the violations of a JSON report.
+    pub(super) fn read(&mut self, report: &Path) -> Result<(), CliError> {
+        let added = self.pages.add_report(report, &|| self.limits.stopped().is_none(), self.registry);
+        added.map_err(|error| CliError::Invalid(format!("{}: {error}", report.display())))
+    }
+
     fn play(&mut self, check: &OwnCheck, story: &Storyline) -> Result<(), CliError> {
         let told = Scenario::of_story(check, story, None, &Search::within(self.limits.clone()));
         let scenario = match told {
@@ -205,8 +217,8 @@ impl<'a> Questions<'a> {
         scenario.problem.iter().for_each(|problem| warn(&format!("{}: {problem}", check.arguments)));
         self.is_cut |= scenario.problem.is_some() && self.limits.stopped().is_some();
         match scenario.page(self.registry) {
-            Some(page) => self.pages.add(Some(check), vec![page]),
-            None => self.pages.add_plain(Some(check), scenario.plain_run()),
+            Some(page) => self.pages.add(check.file.as_deref(), check.title.as_deref(), vec![page]),
+            None => self.pages.add_plain(check.file.as_deref(), scenario.plain_run()),
         }
         Ok(())
     }
@@ -243,13 +255,18 @@ impl<'a> Questions<'a> {
             page
         };
         let pages = violated.into_iter().map(page).collect();
-        self.pages.add(check, pages);
+        self.pages.add(file_of(check), check.and_then(|check| check.title.as_deref()), pages);
     }
 
     /// Prints the result of a question that has no steps to show, and gives it a page with its initial state.
     fn without_steps(&mut self, subject: &Arc<dyn Subject>, check: Option<&OwnCheck>, result: String) {
         warn(&result);
         let title = check.and_then(|check| check.title.clone()).unwrap_or_else(|| subject.name().to_owned());
-        self.pages.add_plain(check, PlainRun::new(subject, Indices(vec![0]), Some(title), Vec::new(), vec![result]));
+        self.pages
+            .add_plain(file_of(check), PlainRun::new(subject, Indices(vec![0]), Some(title), Vec::new(), vec![result]));
     }
+}
+
+fn file_of(check: Option<&OwnCheck>) -> Option<&Path> {
+    check?.file.as_deref()
 }

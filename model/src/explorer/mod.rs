@@ -15,5 +15,6 @@ pub(crate) mod manual;
 pub(crate) mod own;
 pub(crate) mod pages;
 pub(crate) mod proxy;
+pub(crate) mod report;
 pub(crate) mod search;
 pub(crate) mod server;

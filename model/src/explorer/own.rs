@@ -1,5 +1,6 @@
 //! The pages of a user's own questions. Two questions never share a page or a row of the index, even if their runs are equal.
 
+use std::path::Path;
 use std::sync::Arc;
 
 use fencepost_core::engine::path::Indices;
@@ -9,7 +10,6 @@ use fencepost_fixtures::program::printable;
 use serde::Serialize;
 
 use super::catalogue::Counterexample;
-use crate::check::own::OwnCheck;
 
 /// Steps that violate nothing.
 #[derive(Serialize)]
@@ -25,7 +25,7 @@ pub(crate) struct PlainRun {
     headings: Vec<(usize, String)>,
     /// Sentences on the result.
     results: Vec<String>,
-    /// The question file that it comes from.
+    /// The question file or the report that it comes from.
     file: Option<String>,
 }
 
@@ -52,18 +52,18 @@ pub(crate) struct OwnPages {
 
 impl OwnPages {
     /// Adds the violations of one question. Those with the same title share a row.
-    pub(crate) fn add(&mut self, check: Option<&OwnCheck>, pages: Vec<Counterexample>) {
-        let (question, title) = (self.counterexamples.len(), check.and_then(|check| check.title.as_deref()));
+    pub(crate) fn add(&mut self, file: Option<&Path>, title: Option<&str>, pages: Vec<Counterexample>) {
+        let question = self.counterexamples.len();
         for page in pages {
             let mut page = page.titled(title);
             page.bug = format!("{question} {}", title.unwrap_or(&page.bug));
-            (page.slug, page.file) = (self.free(&page.slug), file_of(check));
+            (page.slug, page.file) = (self.free(&page.slug), file.map(shown));
             self.counterexamples.push(page);
         }
     }
 
-    pub(crate) fn add_plain(&mut self, check: Option<&OwnCheck>, run: PlainRun) {
-        self.plain.push(PlainRun { slug: self.free(&run.slug), file: file_of(check), ..run });
+    pub(crate) fn add_plain(&mut self, file: Option<&Path>, run: PlainRun) {
+        self.plain.push(PlainRun { slug: self.free(&run.slug), file: file.map(shown), ..run });
     }
 
     pub(crate) fn slugs(&self) -> impl Iterator<Item = &str> {
@@ -78,6 +78,6 @@ impl OwnPages {
     }
 }
 
-fn file_of(check: Option<&OwnCheck>) -> Option<String> {
-    Some(printable(&check?.file.as_ref()?.display().to_string()))
+fn shown(file: &Path) -> String {
+    printable(&file.display().to_string())
 }

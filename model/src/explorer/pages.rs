@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use fencepost_core::engine::program;
-use fencepost_core::engine::story::Story;
+use fencepost_core::engine::story;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::OWN_MODEL;
 use fencepost_core::registry::custom::Question;
@@ -14,11 +14,11 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 
-use super::catalogue::{Counterexample, Group};
+use super::catalogue::{Counterexample, Group, Sides};
 use super::own::PlainRun;
 use super::{index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Diagnosis, Lab, Length, Mistake, Told};
+use crate::cause::{Diagnosis, Fix, Lab, Length, Told};
 use crate::check::scope::{Standing, Unviolated};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
@@ -145,7 +145,16 @@ impl<'a> Pages<'a> {
         let told = Told { subject: subject.as_ref(), path: &path, property, story: &story };
         let stored = || Lab::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
         let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
-        let mistake = mistake_in(self.1, told, cause.as_ref());
+        let mut mistake = mistake_in(self.1, told, cause.as_ref());
+        let (mut heading, mut sides) = (mistake.heading(), Sides { own: "without the fix", other: "with the fix" });
+        if let Some((other, words)) = &entry.compared {
+            let (script, lead) = (subject.script(&path), words.other.replacen('w', "W", 1));
+            let (repeated, outcome) = (other.repeated(&script), Some((Arc::clone(other), other.facts_after(&script))));
+            mistake.step = story.fork(&repeated, property).ok_or_else(unfit)?;
+            (mistake.why, mistake.instead) = (story.contrast(&repeated, &lead, mistake.step).unwrap_or_default(), None);
+            mistake.fix = Some(Fix { design: words.other.to_owned(), story: repeated, outcome });
+            (heading, sides) = (format!("The two designs part at step {}.", mistake.step), *words);
+        }
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,
@@ -154,7 +163,7 @@ impl<'a> Pages<'a> {
         }];
         runs.extend(fix.map(|fix| {
             let (sheet, harms) =
-                (fix.story.sheet(property, Some(&story), &|_| true), self.left(told, &mistake, cause.is_some()));
+                (fix.story.sheet(property, Some(&story), &|_| true), self.left(told, fix, sides, cause.is_some()));
             context! { is_fixed => true, harms, sheet => Serde(sheet) }
         }));
         let fixed = fix.map(|fix| {
@@ -177,11 +186,12 @@ impl<'a> Pages<'a> {
         let context = context! {
             entry => Serde(entry),
             finding, runs, fixed, yaml, no_trace,
+            sides => Serde(sides),
             configuration => subject.name(),
             property => subject.property_name(property),
             property_id => property,
             has_story => entry.has_story(),
-            mistake => context! { step => mistake.step, heading => mistake.heading(), why => mistake.why, instead => mistake.instead },
+            mistake => context! { step => mistake.step, heading, why => mistake.why, instead => mistake.instead },
             run_or_read => entry.kafka_bug.map(run_or_read),
             stories => entry.kafka_bug.map(stories_of).unwrap_or_default(),
             results => entry.is_chosen().then(|| scenario::results(subject.as_ref(), &path)),
@@ -193,8 +203,7 @@ impl<'a> Pages<'a> {
 
     /// The violations that the run with the fix has, each with the reason. Experiments name its cause if they have named
     /// that of the counterexample.
-    fn left(&self, told: Told<'_>, mistake: &Mistake, names_causes: bool) -> Vec<Value> {
-        let Some(fix) = &mistake.fix else { return Vec::new() };
+    fn left(&self, told: Told<'_>, fix: &Fix, sides: Sides, names_causes: bool) -> Vec<Value> {
         let cause_of = |id: &str| {
             let name = fix.outcome.as_ref().map_or(told.subject.name(), |(subject, _)| subject.name());
             let mut question = Question::parse(name).ok()?;
@@ -212,8 +221,7 @@ impl<'a> Pages<'a> {
         let mut all: Vec<_> = first_violations(&fix.story).into_keys().filter_map(|id| fix.story.verdict(id)).collect();
         all.sort_by_key(|one| one.since);
         let explained = all.into_iter().map(|one| {
-            let why =
-                why_left(one.id, one.name, told.property, told.story, names_causes.then(|| cause_of(one.id)).flatten());
+            let why = why_left(one, told, sides, names_causes.then(|| cause_of(one.id)).flatten());
             let text = one.harm.as_ref().map(|harm| &harm.text);
             context! { step => one.since, name => one.name, statement => one.statement, text, why }
         });
@@ -221,14 +229,13 @@ impl<'a> Pages<'a> {
     }
 }
 
-/// Why the run with a fix for `property` violates the property with this id and name. `story` is the run without the fix.
-fn why_left(id: &str, name: &str, property: &str, story: &Story, cause: Option<Diagnosis>) -> String {
-    let relation = match story.verdict(id) {
-        _ if id == property => format!("The change does not protect {name} on these steps."),
-        Some(own) => {
-            format!("The fix is for another property, and {name} also fails without it, at step {}.", own.since)
-        }
-        None => format!("The fix is for another property. Without it, these steps do not violate {name}."),
+/// Why the second run of a page has this violation. `told` is the first run.
+fn why_left(violation: &story::Violation, told: Told<'_>, sides: Sides, cause: Option<Diagnosis>) -> String {
+    let (name, Sides { own, other }) = (violation.name, sides);
+    let relation = match told.story.verdict(violation.id) {
+        _ if violation.id == told.property => format!("These steps violate {name} {other} too."),
+        Some(first) => format!("{name} is another property, which also fails {own}, at step {}.", first.since),
+        None => format!("{name} is another property, which these steps do not violate {own}."),
     };
     let cause = cause.and_then(|one| {
         one.words(Length::Long).or_else(|| Some(format!("It does not happen {}", one.cause.repair()?)))

@@ -19,7 +19,7 @@ const CUT: &str = "the search of its bounds was too large";
 const HIDDEN: &str = "another violation of that property hides it from the search of its bounds";
 
 /// What the user's change does to a violation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, strum::Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, strum::Display)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum Effect {

@@ -24,7 +24,7 @@
 //! | `covered` | that coverage in words |
 //! | `report` | the result as text, JSON, `JUnit` and Markdown |
 
-mod baseline;
+pub(crate) mod baseline;
 mod boundaries;
 mod costs;
 mod coverage;

@@ -222,7 +222,7 @@ test("every page marks the steps that its text names", () => {
 
 test("a run with the fix says what else it violates, and pairs its messages", async () => {
   await withPage(`${GALLERY}kafka-20442.html#step-10-fixed`, async (page) => {
-    assert.match(await page.innerText(".frame.current .verdict"), /violates fenced-client-rejoins.*The fix is for another property/s);
+    assert.match(await page.innerText(".frame.current .verdict"), /violates fenced-client-rejoins.*another property, which also fails without the fix.*Known limit/s);
     await screenshot(page, "fix-violates-another");
     await page.goto(`${GALLERY}kip-320.html#step-16-fixed`);
     assert.doesNotMatch(await page.innerText(".frame.current .flights"), /fetch[^\n]*without the fix: none/i);

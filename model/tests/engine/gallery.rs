@@ -51,6 +51,30 @@ fn every_question_has_its_own_pages_under_its_title() {
 }
 
 #[test]
+fn a_hunts_fixed_and_added_violations_are_compared_with_the_other_design() {
+    for (rule, key, lead, other) in [
+        ("unrevoked_exit=epoch-bumped", "fixed", "Fixed", "with"),
+        ("commit_check=strict", "verdicts", "Added", "without"),
+    ] {
+        let folder = Folder::new();
+        folder.run(&format!("hunt fencing/4.4 --rule {rule} --effort 1 --json r.json"));
+        let (report, pages) = (folder.report(), linked_pages(&folder, "r.json", 0, &[]));
+        let verdicts =
+            report[key].as_array().expect("verdicts").iter().filter(|one| one["change"] == lead.to_lowercase());
+        let own: Vec<_> = pages.iter().filter(|page| page.contains(&format!("<h1>{lead}: "))).collect();
+        assert!(!own.is_empty() && own.len() == verdicts.clone().count(), "{lead}: {report:#}");
+        for verdict in verdicts {
+            let heading = format!("The two designs part at step {}.", verdict["parts_at"]);
+            let result = format!("<b>{other} the change</b> does not violate");
+            assert!(own.iter().any(|page| page.contains(&heading) && page.contains(&result)), "{heading}");
+        }
+        let edited = report.to_string().replace("\"path\":\"0/", "\"path\":\"0/99/");
+        fs::write(folder.0.path().join("r.json"), edited).expect("written");
+        expect(&folder, "gallery --out g r.json", 2, &["r.json: step 1 takes action 99"]);
+    }
+}
+
+#[test]
 fn a_limit_ends_the_gallery_with_the_pages_that_it_has() {
     assert!(linked_pages(&Folder::new(), "--time-limit 0", 4, &["the time limit left out"]).is_empty());
     let large = "title: Large\nconfiguration: fencing/kafka-4.2/two-members-two-targets:members=3";
