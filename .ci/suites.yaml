@@ -20,7 +20,7 @@ release:
     run: |
       trap 'rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/src/-*/fencepost-*' EXIT
       CARGO_TARGET_DIR=$RUN_FOLDER/package CARGO_PROFILE_DEV_DEBUG=false \
-        cargo package --allow-dirty --quiet -p fencepost-fixtures -p fencepost-reference
+        cargo package --allow-dirty --quiet -p fencepost-outline -p fencepost-fixtures -p fencepost-reference
   archive:
     guards: The release archive is complete, and its programs run.
     needs: [programs]

@@ -14,7 +14,7 @@ if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
 else
   # The workspace's other crates only run unit tests, and cannot be packaged.
-  crates=(fixtures reference core model conformance)
+  crates=(outline fixtures reference core model conformance)
   cargo package --quiet --no-verify "${crates[@]/#/--package=fencepost-}" \
     --manifest-path "$work/$name/Cargo.toml" --target-dir "$work/$name/target"
   for crate in "${crates[@]}"; do
@@ -25,6 +25,7 @@ else
     # A package lacks the workspace's profiles, so a release build would optimise every dependency.
     CARGO_PROFILE_DEV_DEBUG=false "${install[@]}" --debug --path "$work/packages/$crate" \
       --config "patch.crates-io.fencepost-fixtures.path='$work/packages/fixtures'" \
+      --config "patch.crates-io.fencepost-outline.path='$work/packages/outline'" \
       --config "patch.crates-io.fencepost-core.path='$work/packages/core'" \
       --config "patch.crates-io.fencepost-reference.path='$work/packages/reference'"
   done
