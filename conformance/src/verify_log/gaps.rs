@@ -5,11 +5,13 @@
 //! is a loss only in a log without any sign of compaction: a cleaner checkpoint, a gap inside a segment, or files that wait for
 //! a swap or deletion.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-use fencepost_reference::storage::segment_files::{FileKind, FileStage};
+use fencepost_reference::storage::names::Offset;
+use fencepost_reference::storage::segment_files::{FileKind, FileName, FileStage};
 
-use super::listing::Listing;
+use super::listing::{Listing, SegmentFile};
 use super::problems::{Check, Problem, Problems};
 
 #[derive(Default)]
@@ -47,9 +49,17 @@ impl Gaps {
         if self.last_compacted >= Some(first_dirty.unwrap_or(0).max(listing.start())) {
             problems.skip(Check::Missing, "a segment has gaps that no cleaner checkpoint explains");
         }
+        // A segment that the cleaner has emptied has empty indexes too.
+        let has_bytes =
+            |base, kind| listing.files.get(&FileName::new(Offset(base), kind)).is_some_and(|it| it.bytes > 0);
+        let was_emptied = |segment: &&SegmentFile| {
+            segment.stamp.bytes == 0
+                && [FileKind::OffsetIndex, FileKind::TimeIndex].iter().any(|kind| has_bytes(segment.base, *kind))
+        };
+        let emptied: BTreeSet<_> = listing.segments.iter().filter(was_emptied).map(|segment| segment.base).collect();
         let mut lost = Vec::new();
         for gap in self.between_segments.iter().filter(|gap| gap.end > listing.start()) {
-            if was_cleaned {
+            if was_cleaned && (is_cleaning || emptied.range(gap.clone()).next().is_none()) {
                 problems.skip(Check::Missing, "compaction can hide a lost segment");
             } else {
                 let text = format!("offsets {} to {} are missing, and were not compacted", gap.start, gap.end - 1);

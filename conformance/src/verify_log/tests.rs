@@ -208,6 +208,14 @@ fn a_gap_between_segments_is_a_loss_only_in_a_log_that_is_not_compacted() {
 }
 
 #[test]
+fn an_empty_segment_is_a_loss_if_its_index_has_entries() {
+    let log = Log::new(&[(0, &[plain(0, "a")]), (1, &[]), (9, &[plain(9, "b")])], &[], Some(9));
+    assert_eq!(log.broken(), []);
+    std::fs::write(log.file(1, "timeindex"), [0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 7]).expect("a file");
+    assert!(log.broken().contains(&(Check::Missing, Some(1))), "{:?}", log.broken());
+}
+
+#[test]
 fn a_marker_removed_before_its_data_is_reported() {
     let emptied = Log::new(&[(0, &[transactional(0, 0, "x"), emptied_marker(1, 1)])], &[], Some(2));
     assert_eq!(emptied.broken(), [(Check::S8, Some(1))]);
