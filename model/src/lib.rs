@@ -24,6 +24,7 @@ mod bugs;
 mod cause;
 mod check;
 mod commands;
+mod demos;
 mod embedded;
 mod error;
 mod explorer;

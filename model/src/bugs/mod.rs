@@ -8,8 +8,9 @@
 //! | `search` | the bugs that a word or a log line refers to |
 
 pub(crate) mod claims;
+#[cfg(test)]
+mod laws;
 pub(crate) mod presence;
-mod runs;
 mod search;
 
 use fencepost_core::findings::Finding;
@@ -20,9 +21,9 @@ use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 pub(crate) use self::presence::{Evidence, Presence, Setup};
-pub(crate) use self::runs::{Outcome, runs, runs_of_fixed};
 pub(crate) use self::search::{Match, search};
 use crate::cause::Limit;
+pub(crate) use crate::demos::{Outcome, runs, runs_of_fixed};
 use crate::embedded::{MODELS, Model};
 
 /// A bug that the programs can name.

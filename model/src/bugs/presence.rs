@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 
-use super::runs::{Outcome, runs};
+use crate::demos::{Outcome, runs};
 
 /// Where a release of Kafka has shown a bug. The strongest evidence comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,8 +6,8 @@ use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 
-use super::runs::{Outcome, runs};
 use super::{Known, Presence, in_words, is_modelled, lines, search};
+use crate::demos::{Outcome, runs};
 use crate::embedded::MODELS;
 
 fn release(name: &str) -> KafkaRelease {

@@ -17,8 +17,6 @@
 
 mod compose;
 mod condition;
-#[cfg(test)]
-mod laws;
 mod losses;
 mod manifests;
 mod minimum;
@@ -40,6 +38,8 @@ pub(crate) use self::losses::{Loss, Losses};
 pub(crate) use self::mode::Mode;
 pub(crate) use self::returns::Returns;
 use self::syntax::{Listing, Origin, Weight};
+#[cfg(test)]
+pub(crate) use self::table::Scope;
 pub(crate) use self::table::Setting;
 pub(crate) use self::versions::{Version, oldest_line};
 

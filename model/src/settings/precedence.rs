@@ -68,6 +68,8 @@ struct Inheritance {
     readers: Possible,
     /// The values of the brokers, of which a tool prints one.
     brokers: Possible,
+    /// Kafka's default, if no broker has it according to the files.
+    overridden: Option<Possible>,
     is_read_by_controller: bool,
     /// True if every node that reads the setting has the value that a tool prints.
     is_uniform: bool,
@@ -146,9 +148,16 @@ impl Settings {
             "replication.factor" => self.of_unlisted_topics(setting, release),
             _ => self.of_nodes(setting, reader, release),
         };
+        let brokers = self.of_nodes(setting, Reader::Broker, release);
+        let is_overridden = |default: &Vec<Value>| {
+            let differs = |value: &Value| value.text != default[0].text;
+            setting.name != "replication.factor" && !brokers.values.is_empty() && brokers.values.iter().all(differs)
+        };
+        let overridden = Value::default_of(setting, setting.name, release).filter(is_overridden);
         Inheritance {
             readers,
-            brokers: self.of_nodes(setting, Reader::Broker, release),
+            overridden: overridden.map(|default| Possible::of(Some(default))),
+            brokers,
             is_read_by_controller,
             is_uniform,
         }
@@ -227,7 +236,7 @@ impl Settings {
 }
 
 fn of_topic(topic: &Entity, setting: &Setting, inheritance: &Inheritance) -> Possible {
-    let Inheritance { readers, brokers, is_read_by_controller, is_uniform } = inheritance;
+    let Inheritance { readers, brokers, overridden, is_read_by_controller, is_uniform } = inheritance;
     let shown = topic.get(setting).unwrap_or_default();
     let is_own = shown.iter().any(|value| value.origin.is_own());
     let is_listed = |wanted: fn(&Listing) -> bool| topic.listings.iter().any(wanted);
@@ -247,6 +256,10 @@ fn of_topic(topic: &Entity, setting: &Setting, inheritance: &Inheritance) -> Pos
         return readers.clone().at_most(Certainty::Unknown);
     }
     if shown.values.is_empty() {
+        if let Some(default) = overridden.as_ref().filter(|_| is_merged) {
+            // `kafka-topics.sh` omits only a default, so the broker that it asked has not been restarted with its file.
+            return Possible::any_of([readers.clone(), default.clone()]);
+        }
         // `kafka-topics.sh` would have printed a dynamic value of the broker that it asked.
         let is_settled = is_merged && *is_uniform && readers.certainty == Certainty::Assumed;
         return Possible {

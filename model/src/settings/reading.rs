@@ -140,6 +140,9 @@ impl Settings {
     fn add(&mut self, holder: &Holder<'_>, key: &str, pair: &Pair) -> Result<(), String> {
         let Holder { file, role, name, place: section, .. } = *holder;
         let place = format!("{file}:{}", pair.line);
+        if let Some(character) = properties::first_invisible(key) {
+            return Err(format!("{place}: the key has {character}"));
+        }
         let setting = if role == Role::Other { None } else { Setting::named(key) };
         let Some(setting) = setting else {
             self.ignored += 1;

@@ -8,17 +8,18 @@ use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 
-use crate::bugs::{Known, runs};
+use crate::demos::runs;
 
 /// Every release at which some bug starts or ends, or on which a demo has run.
 static DISTINCT: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
     let history = history();
     let findings = Finding::all().flat_map(|finding| {
         let since = finding.since.and_then(KafkaRelease::named);
-        runs(finding.name).map(|(ran, _)| ran).chain(since)
+        runs(finding.name).map(|(ran, _)| ran).chain(since).chain(finding.fixed_in())
     });
     let starts = history.bugs.iter().map(|bug| bug.since).chain(history.features.iter().map(|feature| feature.since));
-    findings.chain(starts).chain(Known::all().flat_map(Known::fixed_in)).chain(history.last_patches.clone()).collect()
+    let fixes = history.bugs.iter().flat_map(|bug| bug.fixed.clone());
+    findings.chain(starts).chain(fixes).chain(history.last_patches.clone()).collect()
 });
 
 /// What one version says about a release.

@@ -11,9 +11,8 @@ use proptest::prelude::*;
 use strum::VariantArray;
 
 use self::cluster::{Cluster, Dice, Output, Source};
-use super::table::Scope;
-use super::{Check, Effect, Setting, Settings, Version};
 use crate::bugs::Known;
+use crate::settings::{Check, Effect, Scope, Setting, Settings, Version};
 
 /// For each bug, the conditions that rule it out.
 static CLAIMS: LazyLock<BTreeSet<Vec<&str>>> = LazyLock::new(|| {
@@ -170,5 +169,25 @@ fn a_version_without_its_patch_means_every_patch_of_its_line() {
         let version = Version::named(name).expect(name);
         let range = [version.first, version.releases().last().expect("a release")].map(|release| release.to_string());
         assert_eq!(range, [first, last], "{name}");
+    }
+}
+
+#[test]
+fn a_file_that_the_running_broker_has_not_read_clears_no_loss() {
+    let node = "node.id=1\nprocess.roles=broker,controller\nmin.insync.replicas=2";
+    for (configs, is_lost) in [("", true), ("min.insync.replicas=2", false)] {
+        let topics = format!("Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: {configs}");
+        let losses = read(&[node.to_owned(), topics]).losses(KafkaRelease::latest(), KafkaRelease::latest());
+        assert_eq!(losses.permitted.iter().any(|loss| loss.setting == "min.insync.replicas"), is_lost, "{configs}");
+    }
+}
+
+#[test]
+fn an_invisible_character_in_a_key_is_an_error_in_every_format() {
+    let output = "Dynamic configs for topic a are:\n  min.insync.replicas\u{a0}=1 sensitive=false synonyms={}";
+    let strimzi = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec:\n  kafka:\n    config:\n      min.insync\u{200b}.replicas: 1";
+    for (file, text, name) in [("a.txt", output, "a no-break space"), ("a.yaml", strimzi, "a zero-width space")] {
+        let error = Settings::default().read(file, text.as_bytes()).expect_err(file);
+        assert!(error.contains(name), "{error}");
     }
 }

@@ -19,10 +19,10 @@ pub(crate) struct Run {
     pub(crate) workaround: Option<bool>,
     /// Whether each condition that the demo tests prevented the bug.
     #[serde(default)]
-    pub(super) ruled_out_by: BTreeMap<String, bool>,
+    pub(crate) ruled_out_by: BTreeMap<String, bool>,
     /// The conditions that held while the bug appeared.
     #[serde(default)]
-    pub(super) despite: Vec<String>,
+    pub(crate) despite: Vec<String>,
     /// The finding's symptoms that were in the demo's output or in Kafka's log.
     #[serde(default)]
     pub(crate) symptoms: Vec<String>,
@@ -38,9 +38,8 @@ pub(crate) enum Outcome {
 
 /// The runs of a finding's demo, from the oldest release to the newest.
 pub(crate) fn runs(name: &str) -> impl Iterator<Item = (KafkaRelease, &'static Run)> + use<> {
-    static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> = LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../results/demos.json")).expect("the results are valid")
-    });
+    static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> =
+        LazyLock::new(|| serde_json::from_str(include_str!("../results/demos.json")).expect("the results are valid"));
     RUNS.get(name).into_iter().flatten().map(|(release, run)| (*release, run))
 }
 
@@ -56,7 +55,7 @@ pub(crate) fn runs_of_fixed(bug: &Bug) -> Vec<(String, Outcome)> {
         bug: Outcome,
     }
     static RECORDED: LazyLock<BTreeMap<String, Recorded>> = LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../results/releases.json")).expect("the results are valid")
+        serde_json::from_str(include_str!("../results/releases.json")).expect("the results are valid")
     });
     let steps = RECORDED.get(&bug.id).into_iter().flat_map(|recorded| &recorded.runs);
     let demos = bug.demo.iter().flat_map(|demo| runs(demo)).map(|(ran, run)| (ran.to_string(), run.bug));
