@@ -219,7 +219,7 @@ impl Site<'_> {
 
     /// Leads from any name to its page, or to a route of its explorer.
     fn redirect(&self, route: &str, in_explorer: Option<&str>) -> Reply {
-        let name = route.trim_end_matches('/').trim_end_matches(".html");
+        let name = route.trim_end_matches('/').trim_end_matches(".html").trim_end_matches(".HTML");
         let Some(link) = self.link_named(name) else {
             let why = bugs_named(name, self.registry).first().map(|bug| without_steps(*bug));
             let why = why.or_else(|| mentions(name, self.registry));
@@ -238,14 +238,20 @@ impl Site<'_> {
     fn link_named(&self, name: &str) -> Option<String> {
         let entries = &self.entries[..self.listed];
         let own = || entries.iter().find(|entry| entry.slug == name).map(|entry| entry.slug.clone());
-        let plain = || self.plain.iter().find(|run| run.slug == name || index::key(&run.title) == index::key(name));
+        let plain = || self.plain.iter().find(|run| run.slug == name);
         let slug = own().or_else(|| Some(self.bug_named(name)?.slug)).or_else(|| Some(plain()?.slug.clone()));
         let finding = || match bugs_named(name.trim_start_matches("finding-"), self.registry)[..] {
             [Known::Finding(finding), ..] => Some(manual::link(finding)),
             _ => None,
         };
         let rows = || index::bugs(entries, &listed_findings(entries, true), true, self.registry);
-        slug.map(|slug| format!("{slug}.html")).or_else(finding).or_else(|| index::link_named(name, &rows()))
+        // A user's title must not take a bug's name.
+        let titled = || {
+            let runs = self.plain.iter().filter(|run| index::key(&run.title) == index::key(name));
+            Some(format!("{}.html", runs.min_by_key(|run| run.title != name)?.slug))
+        };
+        let link = slug.map(|slug| format!("{slug}.html")).or_else(finding);
+        link.or_else(|| index::link_named(name, &rows())).or_else(titled)
     }
 
     fn explore(&mut self, view: &View, method: &Method, route: &str, tag: &str) -> Result<Reply, Box<dyn Error>> {

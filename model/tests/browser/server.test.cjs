@@ -107,6 +107,18 @@ test("the address: an open tab notices a stopped server and an edited question",
   }, FAILED_REQUESTS), FAILED_REQUESTS);
 });
 
+test("the address: a story that passes is found by its title, and takes no bug's name", async (t) => {
+  const story = (title) => `title: ${title}\nconfiguration: replication/4.4\nsteps: [{produce: A}]`;
+  const { url } = await explore(t, questions(t, { "a.yaml": story("Giraffe 日本語"), "b.yaml": story("lost ack") }));
+  const opens = async (name) => (await fetch(new URL(name, url))).url;
+  assert.equal(await opens("/lostack"), await opens("/lost-ack"));
+  await withPage(new URL("/index.html#search=giraffe", url).href, async (page) => {
+    await page.locator("#count", { hasText: /^1 of/ }).waitFor();
+    assert.deepEqual(await page.locator("#plain a:visible").allInnerTexts(), ["Giraffe 日本語"]);
+    assert.equal(await opens("/giraffe-日本語"), await page.locator("#plain a:visible").evaluate((link) => link.href));
+  });
+});
+
 test("the search: its counterexamples are those of check, and the other properties fold away", async (t) => {
   const [configuration, report] = ["consumer/kip-320/lost-suffix", `${questions(t, {})}/report.json`];
   spawnSync(process.env.FENCEPOST_MODEL, ["check", configuration, "--json", report]);

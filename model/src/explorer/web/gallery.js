@@ -47,6 +47,12 @@ function enableFilters(form) {
     all("#named tbody")[0].append(...named.map(({ row }) => row));
     all("#named")[0].hidden = named.length === 0;
     for (const overview of all(".overview")) overview.hidden = shown.length < rows.length;
+    const runs = all("#plain p");
+    for (const run of runs) {
+      const isFound = nameKey(all("a", run)[0].textContent ?? "") === key || words.every((word) => run.textContent?.toLowerCase().includes(word));
+      run.hidden = !isFound || Object.values(choices).some(Boolean);
+    }
+    for (const section of all("#plain")) section.hidden = runs.every((run) => run.hidden);
     const isSearch = words.length > 0 || shown.every(({ row }) => row.closest("[data-folded]"));
     for (const group of all(".group")) {
       const count = all("tbody tr:not([hidden])", group).length;
@@ -54,7 +60,7 @@ function enableFilters(form) {
       all(".count", group)[0].textContent = String(count);
       if ("folded" in group.dataset) group.toggleAttribute("open", isSearch);
     }
-    all("#count")[0].textContent = `${shown.length} of ${rows.length}`;
+    all("#count")[0].textContent = `${shown.length + runs.filter((run) => !run.hidden).length} of ${rows.length + runs.length}`;
   };
   const readAddress = () => {
     form.search.value = new URLSearchParams(location.hash.slice(1)).get("search") ?? "";
