@@ -299,7 +299,7 @@
   message: 'sends f3: expected to B: fetch at 1, leader epoch -1, got to A: fetch at 1, leader epoch -1'
   reason: the driver's old brokers offer a Fetch version that cannot name a preferred replica
 - pinned:
-    count: 440
+    count: 442
     subjects_shown: true
     compared:
     - consumer/*
@@ -361,7 +361,7 @@
       5c8b5996 5d344f89 5d61276a 5ddff93d 5defbdb8 5df571b6 5ef800b8 5fa2fcb1
       603a6b86 6054089d 619bc2ca 61c65556 61d541c0 63ce3fdf
       640c5c04 64680409 64fd54d3 661f6664
-      69014572 694f7c10 6a137ef8 6bcf19db
+      69014572 692efc9e 694f7c10 6a137ef8 6bcf19db
       6c59f6f3 6c7f8914 6d72ef63 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991
       71d6feee 729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
       741a5569 756f56b6 75f78952 7625e55b 77181a65 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
@@ -391,7 +391,7 @@
       d4863a05 d55a569d d66bddbd d672e86e d67eb939
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4
       dd3b6273 de9fb445 dff697cc
-      e04ed44d e086c49a e13539f3 e1dd727f e3e210a2
+      e04ed44d e086c49a e13539f3 e1dd727f e25b8368 e3e210a2
       e4213f43 e45360f9 e47e97ac e4862874 e64d69ab
       e8323aef e8cf4b9d e97b83bb e9bed50d e9cd4773 eb4bd27f
       ec18a7df ecad71b6 ede189aa ee057a4d ee2b5e51 ee5039ad eea17166
