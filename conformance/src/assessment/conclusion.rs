@@ -31,7 +31,8 @@ impl Assessment {
         }
         let not_run = self.totals().not_run;
         if self.run.interrupted || not_run > 0 {
-            ledger.add(Cause::CutShort, format!("The run was cut short. Traces not run: {not_run}."));
+            let left = if not_run > 0 { format!(" Traces not run: {not_run}.") } else { String::new() };
+            ledger.add(Cause::CutShort, format!("The run was cut short.{left}"));
         }
         self.require_evidence(&mut ledger);
         for (reason, ids) in self.inconclusive(|result| self.word(result) == Word::Error) {

@@ -45,6 +45,9 @@ pub(crate) struct Breach {
     /// The Kafka bug that has this outcome and this cause.
     #[serde(skip)]
     pub(crate) bug: Option<&'static str>,
+    /// True if the user's list has this harm, in some history. A report shows another breach if there is one.
+    #[serde(skip)]
+    pub(crate) is_listed: bool,
     /// The file to which the history was written.
     pub(crate) saved: Option<String>,
 }

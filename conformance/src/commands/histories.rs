@@ -54,7 +54,7 @@ impl<'a> Venue<'a> {
         });
         let known = mode.bug_tests.iter().map(|test| test.bug).filter(|_| !named.is_empty());
         let unnamed = known.filter(|bug| named.iter().all(|test| test.bug != *bug)).collect();
-        let excuses = Excuses { bugs: (mode.bugs)(&design.design), except: None, unnamed };
+        let excuses = Excuses { bugs: (mode.bugs)(&design.design), unnamed, ..Excuses::default() };
         Stage { target, hello, settings, excuses, named, allowed, address, cancelled, progress: Progress::default() }
     }
 }

@@ -49,6 +49,11 @@ impl ReportArgs {
     pub(super) fn has_list(&self) -> bool {
         self.expect.is_some()
     }
+
+    /// The list, whose errors [`run_and_report`] has reported before the run.
+    pub(super) fn list(&self) -> Option<Expectations> {
+        Expectations::read(self.expect.as_ref()?).ok()
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]

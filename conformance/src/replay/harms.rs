@@ -19,6 +19,10 @@ pub(crate) fn history_name(seed: u64, index: usize) -> String {
     if index == 0 { seed.to_string() } else { format!("{seed}.{index}") }
 }
 
+fn key(harm: &str, bug: Option<&str>) -> String {
+    bug.map_or_else(|| harm.to_owned(), |bug| format!("{harm} ({bug})"))
+}
+
 impl Harms {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -26,10 +30,15 @@ impl Harms {
 
     /// `bug` is the Kafka bug that has this harm and this cause.
     pub(crate) fn add(&mut self, harm: &str, bug: Option<&str>, history: &str) {
-        let names = self.0.entry(bug.map_or_else(|| harm.to_owned(), |bug| format!("{harm} ({bug})"))).or_default();
+        let names = self.0.entry(key(harm, bug)).or_default();
         if names.split(' ').next_back() != Some(history) {
             names.extend([if names.is_empty() { "" } else { " " }, history]);
         }
+    }
+
+    /// True if some history has this harm.
+    pub(crate) fn has(&self, harm: &str, bug: Option<&str>) -> bool {
+        self.0.contains_key(&key(harm, bug))
     }
 
     /// Describes the harms that `accepted` lacks, if there are any.

@@ -154,7 +154,14 @@ impl Experience {
     /// The offset of the last record sent, if the client has moved past it and the application has yet to print it.
     pub(super) fn unprinted(&self) -> Option<i64> {
         let last = self.sent.last()?;
-        (Some(Offset(last.offset)) < self.position && !self.printed.contains(last)).then_some(last.offset)
+        (Some(Offset(last.offset)) < self.position && !self.printed.contains(last) && !self.is_misread(last))
+            .then_some(last.offset)
+    }
+
+    /// True if the application got something that no broker has sent in the place of this tombstone or empty value.
+    fn is_misread(&self, sent: &Read) -> bool {
+        [NULL, ""].contains(&sent.value.as_str())
+            && self.printed.iter().any(|read| read.offset == sent.offset && !self.sent.contains(read))
     }
 
     /// Describes the first tombstone or empty value that the application printed as something else.
@@ -174,10 +181,9 @@ impl Experience {
         self.printed.last().map(|last| last.offset.saturating_add(1)).or(self.start.map(|start| start.0))
     }
 
-    /// A scenario ends at the last record, a misread one or the first error. What follows an error is the application's choice.
+    /// A scenario ends at the last record or the first error. What follows an error is the application's choice.
     pub(super) fn is_over(&self) -> bool {
         self.error.is_some()
-            || self.misread().is_some()
             || self.printed.last().is_some_and(|last| last.value == LAST_VALUE)
             || self.printed.len() > self.sent.len() + SURPLUS_LIMIT
     }
@@ -192,14 +198,15 @@ impl Experience {
         harms.extend(self.wrong_records().map(Outcome::WrongRecords));
         let wrong_commit = self.wrong_commit.as_ref().map(|_| Outcome::WrongCommitEpoch);
         if self.error.is_none() && self.printed.last().is_none_or(|last| last.value != LAST_VALUE) {
-            // A wrong record can end the play before the rest of the log is due.
+            // Too many wrong records can end the play before the rest of the log is due.
             harms.extend((!self.is_over()).then(|| Outcome::Stalled(self.next_offset())));
             harms.extend(wrong_commit);
             return harms;
         }
 
         let surviving = readable(real_leader);
-        let missing = surviving.iter().filter(|read| !received.contains(read)).map(|read| read.offset);
+        let missing =
+            surviving.iter().filter(|read| !received.contains(read) && !self.is_misread(read)).map(|read| read.offset);
         // If the application got an error, it may miss the records from the truncation offset on, but no earlier ones.
         let reported_from = self.error.as_ref().map(|_| self.truncated.first().copied().unwrap_or(0));
         let missing = missing.filter(|offset| reported_from.is_none_or(|from| *offset < from));

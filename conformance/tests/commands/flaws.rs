@@ -112,6 +112,33 @@ fn a_coordinators_accepted_flaw_hides_no_other() {
 }
 
 #[test]
+fn a_report_shows_the_harm_that_the_list_lacks() {
+    let refusal = "        for partition in request[\"offsets\"]:";
+    let stores_refused =
+        (refusal, "        self.offsets |= request[\"offsets\"]\n        for partition in request[\"offsets\"]:");
+    let loses_commits = (
+        "self.members.pop(request[\"member\"], None)",
+        "[self.offsets.pop(p, None) for p in self.members.pop(request[\"member\"], Member()).granted]",
+    );
+    let sandbox = Sandbox::new();
+    COORDINATORS.test(&sandbox, &[stores_refused], "--expect known.yaml --update-expect");
+    sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "It is known."));
+    assert_eq!(COORDINATORS.test(&sandbox, &[stores_refused], "--expect known.yaml").0, 0);
+    let (exit, harms) = COORDINATORS.test(&sandbox, &[stores_refused, loses_commits], "--expect known.yaml");
+    assert_eq!(exit, 1);
+    let line = format!("{TEST} --target 'python3 driver.py' --count 6 --expect known.yaml");
+    assert!(sandbox.run(&line, 1).lines().next().is_some_and(|first| first.contains("returns no offset")), "{harms:?}");
+}
+
+#[test]
+fn a_usage_error_does_not_show_the_values_of_a_drivers_options() {
+    let sandbox = Sandbox::new();
+    sandbox.write("driver.py", "import sys; sys.exit(f'unknown options: {sys.argv}')");
+    let report = sandbox.run(&format!("{TEST} --target 'python3 driver.py --password=hunter2 --token abc123'"), 2);
+    assert_contains(&report, "['driver.py', '--password=***', '--token', '***']");
+}
+
+#[test]
 #[ignore = "runs in the regression run"]
 fn every_flaw_of_every_example_is_red_and_hides_no_other() {
     for example in [COORDINATORS, FUNCTIONS, REPLICA_SETS, LOGS] {

@@ -103,6 +103,15 @@ fn a_tombstone_must_be_printed_as_null() {
 }
 
 #[test]
+fn a_misread_tombstone_hides_no_other_harm() {
+    let play = "consumer/tombstones/before-a-cleaning";
+    assert!(!serve(&format!("{play} -- {CONSUMER}"), 1).contains("skipped silently"));
+    let report = serve(&format!("{play} -- sh -c '{CONSUMER} | grep --line-buffered -v \"^read 4 \"'"), 1);
+    assert_contains(&report, "wrong records (offsets 3, 5)");
+    assert_contains(&report, "records skipped silently (offset 4)");
+}
+
+#[test]
 fn each_planted_bug_gets_its_outcome() {
     for (trace, bug, outcome) in [
         (CONTROL, "repeat", "records repeated (offsets 0, 1, 2)"),

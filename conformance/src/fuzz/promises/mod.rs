@@ -32,6 +32,7 @@ use self::replicas::Replicas;
 use super::Subject;
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
+use crate::replay::harms::Harms;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
 
@@ -138,6 +139,7 @@ pub(crate) struct Stage<'a> {
 }
 
 /// The breaches that do not fail a run.
+#[derive(Default)]
 pub(crate) struct Excuses {
     /// The Kafka bugs that the target may have.
     pub(crate) bugs: BTreeSet<&'static str>,
@@ -145,6 +147,8 @@ pub(crate) struct Excuses {
     pub(crate) except: Option<&'static str>,
     /// The Kafka bugs that a run for other bugs does not judge.
     pub(crate) unnamed: BTreeSet<&'static str>,
+    /// The harms of each promise in the user's list.
+    pub(crate) listed: BTreeMap<&'static str, Harms>,
 }
 
 /// What a run has reached so far.
@@ -249,10 +253,14 @@ impl Observed {
             return false;
         }
         self.harms.insert((promise, harm, bug));
-        let is_better = self.breaches.get(promise).is_none_or(|first| first.bug.is_some() && bug.is_none());
+        let is_listed = excuses.listed.get(promise).is_some_and(|listed| listed.has(harm, bug));
+        let is_better = self
+            .breaches
+            .get(promise)
+            .is_none_or(|first| (is_listed, bug.is_some()) < (first.is_listed, first.bug.is_some()));
         if is_better {
             let (message, requests) = describe();
-            self.breaches.insert(promise, Breach { message, requests, bug, saved: None });
+            self.breaches.insert(promise, Breach { message, requests, bug, is_listed, saved: None });
         }
         is_better
     }

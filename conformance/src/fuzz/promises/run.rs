@@ -8,7 +8,7 @@ use fencepost_fixtures::program::write_new_file;
 use super::file::{self, Saved};
 use super::shrink::shrink;
 use super::{End, Example, Judge, Observed, Output, Stage};
-use crate::assessment::promises::{Judged, PromiseResult};
+use crate::assessment::promises::{Breach, Judged, PromiseResult};
 use crate::replay::harms::{ANY_HISTORY, history_name};
 use crate::targets::Fault;
 
@@ -62,8 +62,8 @@ impl<S: Clone> Tally<S> {
             }
             // A known bug is named only if it explains every breach, and a saved file must be able to pass.
             let is_test = J::tests(name, history, played, stage);
-            let is_better =
-                |old: &Example<S>| (breach.bug.is_none(), is_test) > (old.breach.bug.is_none(), old.is_test);
+            let rank = |it: &Breach, is_test| (!it.is_listed, it.bug.is_none(), is_test);
+            let is_better = |old: &Example<S>| rank(breach, is_test) > rank(&old.breach, old.is_test);
             if self.examples.get(name).is_none_or(is_better) {
                 self.examples
                     .insert(name, Example { seed, history: history.to_vec(), breach: breach.clone(), is_test });

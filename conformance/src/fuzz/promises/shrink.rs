@@ -32,7 +32,8 @@ pub(super) fn shrink<J: Judge>(
     abridged
 }
 
-/// The breach of `steps`, if they can replace the example. An unknown mistake must not shrink into a known bug.
+/// The breach of `steps`, if they can replace the example. An unknown mistake must not shrink into a known bug, nor a
+/// new harm into a listed one.
 pub(super) fn attempt<J: Judge>(
     stage: &mut Stage<'_>,
     promise: &str,
@@ -40,8 +41,12 @@ pub(super) fn attempt<J: Judge>(
     steps: &[J::Step],
 ) -> Result<Option<Breach>, Fault> {
     let mut played = stage.play::<J>(steps)?;
+    let is_as_new = |it: &Breach| example.breach.is_listed || !it.is_listed;
     let is_fit = !example.is_test || J::tests(promise, steps, &played, stage);
-    Ok(played.breaches.remove(promise).filter(|it| is_fit && (it.bug.is_none() || it.bug == example.breach.bug)))
+    Ok(played
+        .breaches
+        .remove(promise)
+        .filter(|it| is_fit && is_as_new(it) && (it.bug.is_none() || it.bug == example.breach.bug)))
 }
 
 /// Deletes ever shorter runs of items while `attempt` still finds a breach, and keeps the last one.

@@ -117,9 +117,11 @@ impl Judge for Coordinator {
         for (index, member) in whole.joins {
             example.history[index] = Step::Join(member);
         }
+        let is_listed = example.breach.is_listed;
         minimize(&mut (1..=last).collect(), &mut example.breach, |numbers: &[i64]| {
             let sent = Sent::Only { numbers: numbers.to_vec(), fetches: promise == STORED };
-            Ok(group::play(&example.history, stage, sent, Inputs::Varied)?.played.breaches.remove(promise))
+            let breach = group::play(&example.history, stage, sent, Inputs::Varied)?.played.breaches.remove(promise);
+            Ok(breach.filter(|it| is_listed || !it.is_listed))
         })
     }
 }
