@@ -168,9 +168,14 @@ impl Checker<'_> {
         let mut failures = 0;
         for (run, judgement) in runs.iter_mut().zip(judgements) {
             run.judged = judgement;
-            if run.passes() && run.job.is_judged() {
+            if !run.job.is_judged() {
+                continue;
+            }
+            // A rule that the story has not reached may take effect with another timing.
+            if run.unexpected().next().is_none() {
                 run.telling.iter_mut().for_each(|telling| telling.vary(registry, &options.limits));
-            } else if failures < self.explains && run.job.is_judged() && (failures < FEW || run.job.is_named) {
+            }
+            if !run.passes() && failures < self.explains && (failures < FEW || run.job.is_named) {
                 failures += 1;
                 run.explain(registry);
             }

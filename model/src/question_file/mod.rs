@@ -11,11 +11,9 @@ use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::custom::{Custom, Question, QuestionError};
-use fencepost_core::registry::release::fixes;
-use fencepost_core::registry::{GENERAL, Registry, UnknownName};
+use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
-use fencepost_fixtures::variants::design::Fix;
 use fencepost_fixtures::variants::history::history;
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
@@ -235,13 +233,6 @@ impl ConfigFile {
             if key == "untested" {
                 let keys = value.trim_matches(['[', ']']).split(',').map(str::trim);
                 expected.untested = keys.filter(|key| !key.is_empty()).map(str::to_owned).collect();
-                let keys = || custom.bounds.iter().chain(&custom.rules);
-                let is_key =
-                    |name: &&String| keys().any(|key| key.is_named(name)) || !Fix::named(fixes(), name).is_empty();
-                if let Some(name) = expected.untested.iter().find(|name| !is_key(name)) {
-                    let unknown = UnknownName::new("key", name, keys().map(|key| key.name.clone()));
-                    return Err(QuestionError::Invalid(format!("expect.untested: {unknown}")));
-                }
                 continue;
             }
             if key == "consumer" {
