@@ -34,15 +34,15 @@ done
 # A client without the newest versions and the describe APIs decides fewer traces, and fails none.
 "$program" replay 'fencing/transaction/*' 'consumer/transactions/*' --bootstrap "$BOOTSTRAP" --compatible-with latest --step-timeout 60 \
   --max-version TxnOffsetCommit=3,Fetch=11,Metadata=10,CreateTopics=3,DescribeTransactions=off | tee output
-grep -q '^fencing: [1-9]' output
-grep -q '^consumer: [1-9]' output
+grep -q '^  fencing: [1-9]' output
+grep -q '^  consumer: [1-9]' output
 # A pattern without a compared trace gives exit code 2.
 "$program" replay 'fencing/transaction/*' 'consumer/commit/*' --bootstrap "$BOOTSTRAP" --compatible-with latest --step-timeout 60 --max-version Metadata=9 >output || [ $? = 2 ]
 grep 'Metadata has no topic ids' output
-grep -q 'passed + 0 failed' output
+grep -q '^PASS .* passed, 0 failed' output
 
 # passes_with LIMITS TRACE: no step of the trace needs a newer version.
-passes_with() { "$program" replay "$2" --bootstrap "$BOOTSTRAP" --compatible-with latest --step-timeout 60 --max-version "$1" | grep '= 1 passed'; }
+passes_with() { "$program" replay "$2" --bootstrap "$BOOTSTRAP" --compatible-with latest --step-timeout 60 --max-version "$1" | grep '^PASS  1 passed'; }
 passes_with TxnOffsetCommit=3 fencing/transaction/errors-of-version-5
 passes_with Metadata=9,OffsetFetch=1 fencing/classic-group/transaction/owner
 passes_with OffsetCommit=2 fencing/commit/simple-group

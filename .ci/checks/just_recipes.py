@@ -76,7 +76,7 @@ class Recipes(unittest.TestCase):
 
     def test_replay_keeps_a_drivers_command_in_one_argument(self) -> None:
         driver = "python3 conformance/drivers/python/fencing_functions.py"
-        self.assertIn("= 1 passed", self.just("replay", "fencing/epoch-check/newer-epoch", "--target", driver))
+        self.assertIn("PASS  1 passed", self.just("replay", "fencing/epoch-check/newer-epoch", "--target", driver))
 
     def test_the_tests_run_as_in_the_readme(self) -> None:
         self.assertEqual(self.just("test"), "cargo test --release --workspace\n")

@@ -101,7 +101,7 @@ for (const name of [...STARTERS, "KIP-279"]) {
       await screenshot(page, `command-${model}`);
     });
     assert.match(shell(command), new RegExp(`^${steps} steps of |(fails in|in this run of) ${steps} steps:`));
-    assert.match(shell("fencepost-conformance replay -", shell(`${command} --format yaml`)), /1 planned = 1 passed/);
+    assert.match(shell("fencepost-conformance replay -", shell(`${command} --format yaml`)), /PASS {2}1 passed/);
     const file = `${process.cwd()}/target/screenshots/scenario-${model}.html`;
     fs.writeFileSync(file, shell(`${command} --format html`));
     await withPage(`file://${file}`, async (page) => {

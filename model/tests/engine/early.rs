@@ -143,7 +143,8 @@ fn a_limit_keeps_the_violation_of_a_walk_and_says_that_it_may_not_be_the_shortes
 
 #[test]
 fn walks_change_nothing_in_the_result_of_a_finished_search() {
-    let check = "check controller/kafka-4.4/general:brokers=3:writes=1:stops=3:switches=1 --report r.json";
+    let check =
+        "check controller/kafka-4.4/general:brokers=3:writes=1:stops=3:switches=1 --format table --report r.json";
     let result = |flags: &str| {
         let folder = Folder::new();
         let text = expect(&folder, &format!("{check} {flags}"), 1, &[]);

@@ -175,7 +175,7 @@ fn a_limit_keeps_its_released_name() {
         let folder = Folder::new();
         expect(&folder, &format!("findings {name}"), 0, &[OFFLINE]);
         expect(&folder, &format!("show {name}"), 0, &["deleted-key-stays-deleted"]);
-        expect(&folder, &format!("check {name} --format summary"), 0, &[OFFLINE, "fails in 15"]);
+        expect(&folder, &format!("check {name} --format summary"), 0, &[OFFLINE, "FAIL, 15 steps"]);
     }
 }
 
