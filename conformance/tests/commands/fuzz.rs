@@ -41,7 +41,11 @@ fn the_report_says_what_was_not_tested() {
 
 #[test]
 fn the_seed_decides_the_sequences() {
-    let run = |seed| Sandbox::new().run(&format!("fencepost-conformance fuzz --count 5 --seed {seed}"), 0);
+    // The time varies.
+    let run = |seed| {
+        let line = format!("fencepost-conformance fuzz --count 5 --seed {seed} > out && sed 's/[0-9.]* s)$//' out");
+        Sandbox::new().run(&line, 0)
+    };
     assert_eq!(run(7), run(7));
     assert_ne!(run(7), run(70));
 }
