@@ -39,7 +39,7 @@ grep -q '^  consumer: [1-9]' output
 # A pattern without a compared trace gives exit code 2.
 "$program" replay 'fencing/transaction/*' 'consumer/commit/*' --bootstrap "$BOOTSTRAP" --compatible-with latest --step-timeout 60 --max-version Metadata=9 >output || [ $? = 2 ]
 grep 'Metadata has no topic ids' output
-grep -q '^PASS .* passed, 0 failed' output
+grep -q ' passed, 0 failed, ' output
 
 # passes_with LIMITS TRACE: no step of the trace needs a newer version.
 passes_with() { "$program" replay "$2" --bootstrap "$BOOTSTRAP" --compatible-with latest --step-timeout 60 --max-version "$1" | grep '^PASS  1 passed'; }
