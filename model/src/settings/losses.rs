@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use serde::Serialize;
 
 use super::minimum::{ELR, MINIMUM, WITHOUT_ELR};
-use super::{Effect, Settings};
+use super::{Effect, Role, Setting, Settings};
 
 struct Kind {
     condition: &'static str,
@@ -98,6 +98,19 @@ impl Loss {
 }
 
 impl Settings {
+    /// A node's value that meets the condition. The listed topics may all override it, but a list can be partial, and a
+    /// new topic inherits it.
+    fn permitted_for_other_topics(&self, condition: &str, release: KafkaRelease) -> Option<String> {
+        let (name, wanted) = condition.split_once(" is ")?;
+        let setting = Setting::named(name).filter(|_| [MINIMUM, "unclean.leader.election.enable"].contains(&name))?;
+        let is_open = self.has_topics() && self.get(Role::CommandLine, "", setting).is_none();
+        let values = self.of_unlisted_topics(setting, release).values;
+        // With ELR, a cluster-wide minimum can override every file.
+        let is_settled = name != MINIMUM || !release.has("KIP-966") || self.has_cluster_defaults();
+        let value = values.iter().find(|value| is_open && is_settled && value.text.as_deref() == Some(wanted))?;
+        Some(format!("{name}={wanted} ({}, for topics without their own value)", value.source))
+    }
+
     /// The losses that the settings permit in `release`. `installed` is the release that the cluster comes from,
     /// because an upgrade keeps the levels of features.
     pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> Losses {
@@ -134,6 +147,8 @@ impl Settings {
                 losses.push(loss(check.setting, check.meeting, false));
             } else if let Some(default) = check.unsafe_default {
                 losses.push(loss(check.setting, vec![default], true));
+            } else if let Some(value) = self.permitted_for_other_topics(condition, release) {
+                losses.push(loss(check.setting, vec![value], false));
             } else if stays_off {
                 losses.push(loss(ELR, vec![format!("{ELR}=0 (an upgrade leaves it off)")], true));
             } else if is_cluster_wide && !self.settles_minimum() {

@@ -318,7 +318,7 @@ fn a_value_that_kafka_does_not_use_clears_no_loss() {
         ),
         ("feature", "node.id=1\neligible.leader.replicas.version=0\n"),
     ]);
-    for (files, is_listed) in [
+    for (files, is_for_all) in [
         ("controller --config broker --config all", true),
         ("controller --config broker --config topics", true),
         ("controller --config broker --config own", false),
@@ -327,7 +327,8 @@ fn a_value_that_kafka_does_not_use_clears_no_loss() {
     ] {
         expect(&folder, &format!("findings lost-ack --config {files} --json r.json"), 0, &[]);
         let losses = folder.report()["releases"][0]["permitted_losses"].to_string();
-        assert_eq!(losses.contains("unclean.leader.election.enable=true ("), is_listed, "{files}");
+        assert!(losses.contains("unclean.leader.election.enable=true ("), "{files}");
+        assert_eq!(losses.contains("for topics without their own value"), !is_for_all, "{files}");
     }
     expect(&folder, "findings --config joined", 0, &["a second node.id"]);
     expect(&folder, "findings --config feature", 0, &["minimum-raised: ", "feature:2: Kafka ignores"]);

@@ -191,3 +191,14 @@ fn an_invisible_character_in_a_key_is_an_error_in_every_format() {
         assert!(error.contains(name), "{error}");
     }
 }
+
+#[test]
+fn the_value_of_one_topic_hides_no_loss_that_the_others_inherit() {
+    const UNCLEAN: &str = "unclean.leader.election.enable";
+    let topic = format!("Dynamic configs for topic a are:\n  {UNCLEAN}=false sensitive=false synonyms={{}}");
+    for value in [true, false] {
+        let node = format!("node.id=1\nprocess.roles=broker,controller\n{UNCLEAN}={value}");
+        let losses = read(&[node, topic.clone()]).losses(KafkaRelease::latest(), KafkaRelease::latest());
+        assert_eq!(losses.permitted.iter().any(|loss| loss.setting == UNCLEAN), value);
+    }
+}
