@@ -3,7 +3,6 @@
 import argparse
 import fnmatch
 import os
-import re
 import secrets
 import subprocess
 import sys
@@ -37,7 +36,8 @@ def problem(configuration: str, args: argparse.Namespace, excused: dict[str, str
         if not simulated.stdout:
             return None
     replayed = subprocess.run(replay, input=simulated.stdout, capture_output=True, text=True, check=False)
-    if replayed.returncode != 0 or not re.search(r"\b0 inconclusive", replayed.stdout):
+    # A trace that decides nothing is skipped, which leaves the exit code at 0.
+    if replayed.returncode != 0 or not replayed.stdout.endswith(" 0 failed, 0 known, 0 skipped\n"):
         return f"{command}\n{replayed.stdout[-2000:]}{replayed.stderr[-2000:]}"
     return None
 
