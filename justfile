@@ -114,7 +114,7 @@ bench-spread *CONFIGS:
 strength:
     conformance/drivers/kafka/strength/measure.py
 
-# Test the eight example consumers and rewrite docs/clients.md.
+# Test the eight example consumers and rewrite docs/findings/clients.md.
 [group('measurements')]
 clients:
     conformance/clients/survey.py --real-cluster
@@ -122,4 +122,4 @@ clients:
 # Write every trace's result on every driver to target/tables/matrix.md.
 [group('measurements')]
 matrix: kafka-all franz-go
-    python3 docs/matrix.py
+    python3 docs/tools/matrix.py

@@ -121,12 +121,12 @@ models:
     guards: The CI job that the manual recommends fails for each regression, except for the listed misses.
     each: models
     needs: [programs]
-    pages: [docs/ci.md]
+    pages: [docs/guide/ci.md]
     run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" {}
   recipe-settings:
     guards: That job also fails for each regression with three brokers, three members or a follower.
     needs: [programs]
-    pages: [docs/ci.md]
+    pages: [docs/guide/ci.md]
     run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --settings --effort 1
   comparisons:
     guards: A hunt adds the flaw of each rejected design and withdrawn patch, credits each of our fixes, and blames no finding on them.
@@ -140,7 +140,7 @@ models:
     run: python3 .ci/checks/release_hunts.py --model "$FENCEPOST_MODEL" --seed "$SEED" {}
   proposal:
     guards: The edits in the guide "Check a proposal" apply, compile and give its results.
-    pages: [docs/proposal.md]
+    pages: [docs/guide/change-a-model.md]
     run: python3 docs/tools/check_proposal.py
   starters:
     guards: The header of a starter names the historic bugs that it misses.
@@ -201,7 +201,7 @@ sweeps:
   all-proofs:
     guards: All theorems hold, and match the models.
     needs: [programs]
-    pages: [docs/proofs.md]
+    pages: [docs/protocols/proofs.md]
     run: model/proofs/run --links --seed "$SEED"
   all-commits:
     guards: Git applies each of our patches and tests to Kafka's sources.
@@ -438,4 +438,4 @@ figures:
     run: |
       bash $drivers/franz-go/replay
       FENCEPOST_TABLES=1 cargo test --release --workspace --test mutants
-      python3 docs/matrix.py --bin-dir "$bin"
+      python3 docs/tools/matrix.py --bin-dir "$bin"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that the wrong members are caught, and a few cells of docs/rebalances.md against a run of `serve --group`.
+# Checks that the wrong members are caught, and a few cells of docs/findings/rebalances.md against a run of `serve --group`.
 set -euo pipefail
 # Both mostly wait.
 conformance/clients/wrong/catch.py &

@@ -1,4 +1,4 @@
-"""Measures which regressions turn the CI job of docs/ci.md red.
+"""Measures which regressions turn the CI job of docs/guide/ci.md red.
 
 It reads the job from that page, and changes its question file in one way at a time. Only exit code 1 counts as red.
 """
@@ -18,7 +18,7 @@ import yaml
 from designs import FIXED, KAFKA, ROOT, Design, read, report
 
 RESULTS = "model/results/recipe.yaml"
-GUIDE = (ROOT / "docs/ci.md").read_text()
+GUIDE = (ROOT / "docs/guide/ci.md").read_text()
 HISTORY, RULES, MUTANTS, HARMLESS = "history", "rules", "mutants", "harmless"
 LEAST_MUTANT_SHARE = 0.95
 # With --sample, only these models also run a harmless change, with the least effort.

@@ -4,8 +4,8 @@
 #   releases  the releases on which a random story can run
 #   peers     the names that a random step can exchange
 #   budgets   the bounds that only allow more steps: `counts` take their maximum, and `others` the given value
-#   start     the bounds that a later step can change, and that change the start (docs/stories.md)
-#   earlier   the events that change what happens before them (docs/stories.md)
+#   start     the bounds that a later step can change, and that change the start (docs/reference/stories.md)
+#   earlier   the events that change what happens before them (docs/reference/stories.md)
 #   detours   beginnings that restore the leader and the ISR
 
 replication:

@@ -1,4 +1,4 @@
-"""Checks the laws of docs/stories.md on seeded random stories.
+"""Checks the laws of docs/reference/stories.md on seeded random stories.
 
 verbs     Every verb happens in one of the stories of `stories.yaml`.
 room      The largest bounds remove no violation, and allow no step that cannot happen.

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Run `replay --bootstrap` on several brokers, confirm their failures with librdkafka, and generate docs/brokers.md.
+"""Run `replay --bootstrap` on several brokers, confirm their failures with librdkafka, and generate a page.
 
-The results are kept in model/results, so a run of some brokers keeps those of the others.
+The page is docs/findings/brokers.md. The results are kept in model/results, so a run of some brokers keeps those of
+the others.
 """
 
 import argparse
@@ -16,7 +17,7 @@ from typing import Any
 from with_broker import CLIENTS, HERE, StartError, call, exit_on_signals, running
 
 RESULTS = HERE.parents[1] / "model/results/brokers.json"
-PAGE = HERE.parents[1] / "docs/brokers.md"
+PAGE = HERE.parents[1] / "docs/findings/brokers.md"
 # The checks must hold on this broker, or they prove nothing about the others.
 CONTROL = "kafka-4.4.0"
 LATEST = "--compatible-with=latest"
@@ -142,7 +143,7 @@ def check_rows(results: dict[str, Result]) -> list[list[str]]:
     rows = [["The broker", *names]]
     for check, (trace, title) in CHECKS.items():
         [file] = (HERE.parents[1] / "fixtures").glob(f"*/{trace}.yaml")
-        link = f"[{title}](../{file.relative_to(HERE.parents[1])})"
+        link = f"[{title}](../../{file.relative_to(HERE.parents[1])})"
         rows.append([link, *(check_cell(results[name], check) for name in names)])
     return rows
 

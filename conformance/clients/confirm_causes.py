@@ -1,4 +1,4 @@
-"""Show two causes of docs/rebalances.md on a real broker. Each has a control, in which no harm may occur.
+"""Show two causes of docs/findings/rebalances.md on a real broker. Each has a control, in which no harm may occur.
 
 usage: ../brokers/with_broker.py kafka-4.4.0 group.min.session.timeout.ms=1000 --
            target/venv/bin/python confirm_causes.py

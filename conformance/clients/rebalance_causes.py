@@ -64,7 +64,7 @@ CAUSES = [
         (AHEAD,),
         "With `group.protocol=consumer`, the Java client can auto-commit a batch before the application has processed"
         " it. A crash then loses the batch. It is a race, and can show in any scenario "
-        "([finding](findings/early-auto-commit.md)).",
+        "([finding](early-auto-commit.md)).",
         confirmed="java *",
         source="AsyncKafkaConsumer#collectFetch",
     ),
@@ -76,7 +76,7 @@ CAUSES = [
         (REPEAT, READ),
         "Without a rebalance listener, a fenced KIP-848 Java client rejoins while the application still has a batch. "
         "The application then processes records that another member has committed, "
-        "and its own commit is accepted ([finding](findings/rejoined-client-commits.md)).",
+        "and its own commit is accepted ([finding](rejoined-client-commits.md)).",
         source="ConsumerMembershipManager#signalPartitionsLost",
     ),
     Cause(

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run the member programs against `serve --group`, and generate the page docs/rebalances.md from the results.
+"""Run the member programs against `serve --group`, and generate the page docs/findings/rebalances.md from the results.
 
 The results are kept in model/results, so a run of some programs or scenarios keeps the others. Every failure needs
 an entry in rebalance_causes.py. The page names the programs that have no results. `--check` plays those only if named.
@@ -18,7 +18,7 @@ from rebalance_causes import CAUSES, Cause, Kind
 from survey import CLIENTS, DRIVERS, HERE, executable, pinned
 
 RESULTS = HERE.parents[1] / "model/results/rebalances.json"
-PAGE = HERE.parents[1] / "docs/rebalances.md"
+PAGE = HERE.parents[1] / "docs/findings/rebalances.md"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
 PROGRAMS = [
     *(f"{client} {protocol}" for client in ["java", "librdkafka", "franz-go"] for protocol in PROTOCOLS),

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run the example consumers against `serve`, and generate the page docs/clients.md from the results.
+"""Run the example consumers against `serve`, and generate the page docs/findings/clients.md from the results.
 
 The results are kept in model/results, so a run of some clients keeps those of the others.
 """
@@ -16,7 +16,7 @@ from string import Template
 HERE = Path(__file__).resolve().parent
 DRIVERS = HERE.parent / "drivers"
 RESULTS = HERE.parents[1] / "model/results/clients.json"
-PAGE = HERE.parents[1] / "docs/clients.md"
+PAGE = HERE.parents[1] / "docs/findings/clients.md"
 
 # Each client's package, and the file that pins its version.
 CLIENTS = {
@@ -152,7 +152,7 @@ def render(scripted: Outcomes, real: Outcomes) -> str:
     correct = []
     for trace, title in SCENARIOS.items():
         cells = [row_cell(trace, scripted[client], real.get(client, {})) for client in CLIENTS]
-        link = f"[{title}](../{source(trace)})"
+        link = f"[{title}](../../{source(trace)})"
         if set(cells) == {"correct"}:
             correct.append(link)
         else:

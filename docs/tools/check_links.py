@@ -30,7 +30,8 @@ FUNCTION_LINK = re.compile(r"\[`([a-z_][a-z0-9_]*)`\]\((?!https?:)([^)#]+\.rs)\)
 TRACE_LINK = re.compile(r"\[`((?:fencing|compaction|replication|consumer)/[^`]+)`\]\((?!https?:)([^)#]+\.yaml)\)")
 NAME = re.compile(r"[` ]((?:fencing|compaction|replication|consumer)/[a-z0-9][a-z0-9/.+-]*)(?=[`\s])")
 CITATION = re.compile(
-    r"\b(docs/(?:protocols/|internals/)?[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)`?(?: (\d+(?:\.\d+)?)\b)?"
+    r"\b(docs/(?:(?:guide|reference|protocols|internals)/)?[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)"
+    r"`?(?: (\d+(?:\.\d+)?)\b)?"
 )
 CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
 EXCERPT = re.compile(r'^```\w+ source="([^"]+)"\n(.*?)^```', re.MULTILINE | re.DOTALL)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follow docs/proposal.md in a scratch copy of the repository, and print each command's CPU time.
+"""Follow docs/guide/change-a-model.md in a scratch copy of the repository, and print each command's CPU time.
 
 The script applies the page's `diff` blocks, and checks its `shell-session` blocks as check_commands.py does `console`.
 """
@@ -16,7 +16,7 @@ from pathlib import Path
 
 from check_commands import BLOCK, COMMAND, ROOT, Session
 
-PAGE = ROOT / "docs/proposal.md"
+PAGE = ROOT / "docs/guide/change-a-model.md"
 # The folder of each profile's programs.
 PROFILES = {"edit": "edit", "dev": "debug", "release": "release"}
 

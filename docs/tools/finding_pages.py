@@ -163,7 +163,7 @@ def with_short_method(review: str) -> str:
 
     def short(method: re.Match[str]) -> str:
         means = "traces and a model" if "model" in method[0] else "traces only"
-        return f"It was [compared](../testing-your-own-kafka.md#our-fixes) by {means}."
+        return f"It was [compared](../guide/test-a-kafka-build.md#our-fixes) by {means}."
 
     return re.sub(r"It was compared with Kafka [^.]*\.", short, review)
 

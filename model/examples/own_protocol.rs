@@ -1,4 +1,4 @@
-//! A protocol of your own under fencepost's checker. `docs/own-protocol.md` explains this file.
+//! A protocol of your own under fencepost's checker. `docs/guide/own-protocol.md` explains this file.
 //!
 //! Writers take turns holding a lease. The lease service gives each new holder a higher epoch, and may do so at any time,
 //! because the previous lease can expire. The holder then writes to a store. An `unfenced` store accepts every write, so

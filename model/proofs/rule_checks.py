@@ -40,12 +40,12 @@ class RuleChecks:
     def page(self) -> Iterator[str]:
         """Each table row of the theorem's section starts with a rule or an assumption."""
         heading = f"\n## {self.link.proof.name.capitalize()}\n"
-        section = (ROOT / "docs/proofs.md").read_text().partition(heading)[2].partition("\n## ")[0]
+        section = (ROOT / "docs/protocols/proofs.md").read_text().partition(heading)[2].partition("\n## ")[0]
         stated = set(re.findall(r"^\| `([^`]+)`", section, re.MULTILINE))
         linked = {rule for design in self.link.designs for rule in design}
         linked |= {assumption.name for assumption in self.link.assumptions}
-        yield from (f"docs/proofs.md does not list {name}" for name in sorted(linked - stated))
-        yield from (f"docs/proofs.md lists {name}, but the link does not" for name in sorted(stated - linked))
+        yield from (f"docs/protocols/proofs.md does not list {name}" for name in sorted(linked - stated))
+        yield from (f"docs/protocols/proofs.md lists {name}, but the link does not" for name in sorted(stated - linked))
 
     def failures(self, name: str, rules: Iterable[str]) -> list[str]:
         """Links a finding's path under these rules. Where the link cannot run, it searches the finding's bounds."""

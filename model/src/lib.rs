@@ -17,7 +17,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! `docs/proposal.md` explains such questions, and `docs/own-protocol.md` shows how to check a protocol of your own.
+//! `docs/guide/change-a-model.md` explains such questions, and `docs/guide/own-protocol.md` shows how to check a
+//! protocol of your own.
 
 mod assessment;
 mod bugs;

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// The lines of the driver protocol (docs/writing-a-driver.md), in the words of the traces of consumers
-// (docs/fixture-format.md). What this driver never looks at is left out.
+// The lines of the driver protocol (docs/reference/driver-protocol.md), in the words of the traces of consumers
+// (docs/reference/trace-format.md). What this driver never looks at is left out.
 
 type command struct {
 	Cmd       string          `json:"cmd"`

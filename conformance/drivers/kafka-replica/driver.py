@@ -1,6 +1,7 @@
 """A driver for `replay --at`: it replays replication traces on one unmodified, running Kafka broker.
 
-The class path of the broker is in CLASSPATH. README.md describes the method, and docs/driver-protocol.md the commands.
+The class path of the broker is in CLASSPATH. README.md describes the method, and
+docs/reference/driver-protocol.md the commands.
 """
 
 import json

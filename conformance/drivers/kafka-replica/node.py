@@ -1,4 +1,4 @@
-"""Any running broker, behind the implementer's program (docs/testing-leader-epochs.md)."""
+"""Any running broker, behind the implementer's program (docs/guide/test-a-replica.md)."""
 
 import contextlib
 import json

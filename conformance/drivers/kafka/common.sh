@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions for the scripts of both Kafka drivers. docs/testing-your-own-kafka.md describes KAFKA_CLASSPATH.
+# Functions for the scripts of both Kafka drivers. docs/guide/test-a-kafka-build.md describes KAFKA_CLASSPATH.
 
 drivers=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 default_version=$("$drivers/newest-kafka")

@@ -1,6 +1,7 @@
-"""A driver for `fencepost-conformance test` (docs/testing-a-coordinator.md). Replace `Coordinator` with calls to yours.
+"""A driver for `fencepost-conformance test` (docs/guide/test-a-coordinator.md).
 
-This coordinator keeps every promise, although its assignor, its epochs and its errors are not Kafka's.
+Replace `Coordinator` with calls to yours. This one keeps every promise, although its assignor, its epochs and its
+errors are not Kafka's.
 """
 
 import json

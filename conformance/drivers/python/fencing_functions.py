@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """A function-level driver for fencepost: the three decisions of fencing, written from docs/protocols/fencing.md.
 
-It is what docs/writing-a-driver.md arrives at. It needs no group and no requests: each trace gives the members and
-asks for one decision, and this answers. Python 3.9 or later, standard library only.
+It needs no group and no requests, because each trace gives the members and asks for one decision.
+Python 3.9 or later, standard library only.
 """
 
 import json

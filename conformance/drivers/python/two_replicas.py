@@ -1,4 +1,4 @@
-"""A driver for the outcome of replication (docs/testing-leader-epochs.md). Replace `Replica` with yours."""
+"""A driver for the outcome of replication (docs/guide/test-a-replica.md). Replace `Replica` with yours."""
 
 import json
 import sys

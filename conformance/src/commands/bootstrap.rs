@@ -18,7 +18,7 @@ const SHUTDOWN_SECONDS: u64 = 60;
 
 #[derive(Debug, Args)]
 pub(super) struct BootstrapArgs {
-    /// Test a running broker through the Kafka protocol (see docs/testing-a-broker.md)
+    /// Test a running broker through the Kafka protocol (see docs/guide/test-a-broker.md)
     #[arg(long, visible_alias = "bootstrap-server", value_name = "HOST:PORT", value_delimiter = ',')]
     #[arg(conflicts_with = "target")]
     bootstrap: Vec<String>,

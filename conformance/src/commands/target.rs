@@ -14,7 +14,7 @@ const REFERENCE: &str = "reference";
 
 #[derive(Debug, Args)]
 pub(super) struct TargetArgs {
-    /// `reference`, or the command line of a driver (see docs/writing-a-driver.md)
+    /// `reference`, or the command line of a driver (see docs/reference/driver-protocol.md)
     #[arg(long, value_name = "COMMAND", default_value = "reference", help_heading = "Target")]
     target: String,
     /// Time limit for a driver's or broker's response to one request

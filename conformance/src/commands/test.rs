@@ -1,4 +1,4 @@
-//! `test`: runs every judge that fits the target, and writes one report (docs/testing.md).
+//! `test`: runs every judge that fits the target, and writes one report (docs/reference/tests.md).
 //!
 //! | Subject | File |
 //! |---|---|
@@ -52,7 +52,7 @@ use crate::targets::{Fault, FaultKind};
 /// error codes, and a log may have its own cleaner. Offsets, leader epochs, all other error codes and
 /// the results of functions must be Kafka's. The run saves each broken promise as a short history.
 /// Name those files in later runs, and they are regression tests. So is a folder that
-/// `fencepost-model export` has written. See docs/testing.md.
+/// `fencepost-model export` has written. See docs/reference/tests.md.
 ///
 /// Examples:
 ///   fencepost-conformance test --target 'python3 driver.py' --junit report.xml

@@ -32,7 +32,7 @@ use crate::verify_log::log_dir::LogDir;
 ///   - lost transaction markers, and aborts that do not match the transaction index
 ///   - duplicate keys in the compacted part of the log (this takes about 20 bytes of memory per key)
 ///
-/// Each finding says what consumers will see and what to do. See docs/verify-log.md.
+/// Each finding says what consumers will see and what to do. See docs/reference/verify-log.md.
 ///
 /// Examples:
 ///   fencepost-conformance verify-log kafka-logs/orders-0

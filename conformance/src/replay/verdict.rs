@@ -1,5 +1,5 @@
 //! The result of replaying a trace: its verdict, its first wrong step, and counts of the comparisons
-//! (docs/fixture-format.md).
+//! (docs/reference/trace-format.md).
 
 use std::collections::BTreeSet;
 use std::ops::AddAssign;

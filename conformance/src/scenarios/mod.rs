@@ -1,4 +1,4 @@
-//! The format of group scenarios, which `serve --group` plays (docs/group-scenarios.md).
+//! The format of group scenarios, which `serve --group` plays (docs/reference/consumer-tests.md).
 //!
 //! A trace fixes every message. A scenario fixes only what the cluster and the application do, because a real client
 //! chooses its own requests. It has no expected responses either: the same rules judge every scenario.

@@ -91,7 +91,7 @@ Mine('').run()
 #[test]
 fn a_trace_of_another_protocol_gets_the_routes_to_a_client() {
     let report = serve("compaction/recovery/lost-abort-marker -- true", 2);
-    for route in ["'consumer/compacted/*'", "--group", "docs/stories.md"] {
+    for route in ["'consumer/compacted/*'", "--group", "docs/guide/stories.md"] {
         assert_contains(&report, route);
     }
 }

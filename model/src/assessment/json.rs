@@ -1,4 +1,4 @@
-//! The report of `findings --json`. `docs/reports.md` describes its keys.
+//! The report of `findings --json`. `docs/reference/reports.md` describes its keys.
 
 use fencepost_core::findings::Finding;
 use serde_json::{Value, json};

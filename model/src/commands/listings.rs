@@ -53,7 +53,7 @@ pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u
                 format!(" (condition: {})", property.assumption)
             };
             let is_proved = PROVED.iter().any(|(name, ids)| *name == entry.name && ids.contains(&property.id));
-            let mark = if is_proved { " [theorem: docs/proofs.md]" } else { "" };
+            let mark = if is_proved { " [theorem: docs/protocols/proofs.md]" } else { "" };
             [
                 subject.property_name(property.id).to_owned(),
                 property.id.to_owned(),

@@ -1,4 +1,4 @@
-//! Stories: the `steps` of a question file, which `docs/stories.md` describes.
+//! Stories: the `steps` of a question file, which `docs/guide/stories.md` describes.
 //!
 //! | module | subject |
 //! |---|---|
@@ -96,7 +96,7 @@ impl Storyline {
             } else {
                 "For another model, write a trace"
             };
-            let message = format!("`steps` needs one of these models: {models}. {route} (docs/stories.md)");
+            let message = format!("`steps` needs one of these models: {models}. {route} (docs/guide/stories.md)");
             return Err(QuestionError::Invalid(message));
         };
         if given.walks.is_some_and(|walks| walks.number > 0) {

@@ -220,7 +220,7 @@ impl Vocabulary {
             let verbs = self.verbs.keys().cloned().collect::<Vec<_>>().join(", ");
             return Err(format!(
                 "this model has no such verb. It has hold, release, settle, {verbs}. If none fits, write a trace, \
-                 which has more operations (docs/stories.md)"
+                 which has more operations (docs/guide/stories.md)"
             ));
         };
         let values: Vec<(Option<&str>, String)> = match rest {

@@ -89,7 +89,7 @@ fn a_mistyped_step_names_its_number_and_the_right_words() {
             "[produce A, write A]",
             "step 2, `write A`: this model has no such verb. It has hold, release, settle, produce",
         ),
-        ("[{delete_records: 1}]", "If none fits, write a trace, which has more operations (docs/stories.md)"),
+        ("[{delete_records: 1}]", "If none fits, write a trace, which has more operations (docs/guide/stories.md)"),
         ("[{produce: A, produce: B}]", "a step has one verb"),
         ("[produce E]", "`E` does not fit. `produce` takes broker (A, B, C, D)"),
         ("[elect]", "`leader` is missing"),
@@ -106,7 +106,7 @@ fn a_mistyped_step_names_its_number_and_the_right_words() {
 fn a_model_without_stories_names_the_route_that_works() {
     for (model, route) in [("classic", "serve --group"), ("tiering", "write a trace")] {
         let error = story(&format!("{model}/fixed/general"), "[commit a]").err().unwrap_or_default();
-        assert!(error.contains(route) && error.ends_with("(docs/stories.md)"), "{error}");
+        assert!(error.contains(route) && error.ends_with("(docs/guide/stories.md)"), "{error}");
     }
 }
 
@@ -136,31 +136,34 @@ fn every_step_of_a_model_reads_back_as_itself() {
 /// `FENCEPOST_BLESS=1` writes the table.
 #[test]
 fn the_manual_has_the_table_of_verbs() {
-    let mut table = "| Model | Verb | Arguments | Routine | Meaning |\n| --- | --- | --- | --- | --- |\n".to_owned();
+    let mut table = String::new();
     for (model, vocabulary) in vocabularies() {
+        let _ = writeln!(table, "\n### Verbs of {model}\n");
         for (name, verb) in &vocabulary.verbs {
-            let takes = verb.takes.iter().map(|(name, words)| match &words.default {
-                Some(default) => format!("`{name}`: **{default}**{}", &words.text[default.len()..]),
-                None => format!("`{name}`{}: {}", if words.is_required { "" } else { "?" }, words.text),
+            let takes = verb.takes.iter().map(|(name, words)| {
+                let mark = if words.is_required { "" } else { "?" };
+                match (&words.default, words.text.as_str()) {
+                    (Some(default), text) => format!("`{name}`: **{default}**{}", &text[default.len()..]),
+                    // The page says once how brokers and members are named.
+                    (None, "A, B, C, D" | "A, B, C" | "a, b, c") => format!("`{name}`{mark}"),
+                    (None, text) => format!("`{name}`{mark}: {text}"),
+                }
             });
+            let takes = takes.collect::<Vec<_>>().join("; ");
+            let takes = if takes.is_empty() { takes } else { format!(" ({takes})") };
             let routine = match verb.when {
-                When::Never => "no",
-                When::Routine => "yes",
-                When::Unnamed => "unless named",
-                When::Last => "at the end",
+                When::Never => "",
+                When::Routine => ", *routine*",
+                When::Unnamed => ", *routine unless named*",
+                When::Last => ", *routine at the end*",
             };
-            let _ = writeln!(
-                table,
-                "| {model} | `{name}` | {} | {routine} | {} |",
-                takes.collect::<Vec<_>>().join("; "),
-                verb.does
-            );
+            let _ = writeln!(table, "- `{name}`{takes}{routine}: {}", verb.does);
         }
     }
-    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/verbs.md");
+    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/stories.md");
     // A package of this crate alone has no manual.
     let Ok(text) = std::fs::read_to_string(page) else { return };
-    let (before, stored) = text.split_at(text.find("| Model | Verb |").unwrap_or(text.len()));
+    let (before, stored) = text.split_at(text.find("\n### Verbs of ").unwrap_or(text.len()));
     if std::env::var_os("FENCEPOST_BLESS").is_some() {
         return std::fs::write(page, format!("{before}{table}")).expect("the page is writable");
     }

@@ -7,7 +7,7 @@ import tiering.TieringScenario;
 
 /**
  * Four harms of unclean elections that the fixed variant of the model `tiering` keeps. Each topic is also read just before the
- * step that does the harm, as its control. See docs/violations.md.
+ * step that does the harm, as its control. See docs/findings/known-limits.md.
  */
 public final class UncleanTieringLimits extends TieringScenario {
     @Override

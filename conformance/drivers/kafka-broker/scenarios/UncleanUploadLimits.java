@@ -12,7 +12,7 @@ import tiering.TieringScenario;
 
 /**
  * Four ways in which a replica relies on another history's upload, also in the fixed variant of the model `tiering`. Each topic is
- * also examined just before the step that does the harm, as its control. See docs/violations.md.
+ * also examined just before the step that does the harm, as its control. See docs/findings/known-limits.md.
  */
 public final class UncleanUploadLimits extends TieringScenario {
     @Override

@@ -57,23 +57,23 @@
 - trace: compaction/fuzz/reopened-transaction-is-aborted-repaired
   step: '14'
   message: 'answer: expected 0 a=v, 2 b=v, got 2 b=v'
-  reason: A truncation skips the replay of the producer state if the log had no producers (UnifiedLog#rebuildProducerState; docs/fuzzing.md).
+  reason: A truncation skips the replay of the producer state if the log had no producers (UnifiedLog#rebuildProducerState; docs/findings/known-limits.md).
 - trace: compaction/fuzz/reopened-transaction-starts-in-a-gap-repaired
   step: '8'
   message: 'last stable offset: expected 0, got 1'
-  reason: The last stable offset moves to the next batch when its position is looked up (UnifiedLog#maybeIncrementFirstUnstableOffset; docs/fuzzing.md).
+  reason: The last stable offset moves to the next batch when its position is looked up (UnifiedLog#maybeIncrementFirstUnstableOffset; docs/findings/known-limits.md).
 - trace: compaction/fuzz/truncation-after-a-restart-loses-the-largest-timestamp-repaired
   step: '8'
   message: 'segments: expected 1, got 0 1; log start offset: expected 1, got 0'
-  reason: A truncation reads the largest timestamp from the emptied time index (LogSegment#truncateTo; docs/fuzzing.md).
+  reason: A truncation reads the largest timestamp from the emptied time index (LogSegment#truncateTo; docs/findings/known-limits.md).
 - trace: compaction/fuzz/truncation-reopens-a-cleaned-transaction-repaired
   step: '18'
   message: 'answer: expected 2 b=v, got nothing; last stable offset: expected 3, got 1'
-  reason: A producer snapshot outlives the marker of a transaction that is open in it (ProducerAppendInfo#append; docs/fuzzing.md).
+  reason: A producer snapshot outlives the marker of a transaction that is open in it (ProducerAppendInfo#append; docs/findings/known-limits.md).
 - trace: compaction/fuzz/truncation-reopens-a-committed-transaction-repaired
   step: '11'
   message: 'answer: expected 0 a=v, 2 b=v, got nothing; last stable offset: expected 3, got 0'
-  reason: A truncation skips the replay of the producer state if the log had no producers (UnifiedLog#rebuildProducerState; docs/fuzzing.md).
+  reason: A truncation skips the replay of the producer state if the log had no producers (UnifiedLog#rebuildProducerState; docs/findings/known-limits.md).
 - trace: compaction/kafka-4545-reader-misses-tombstone-repaired
   step: '11'
   message: 'log: expected [1..1: 1 k=(null)] [2..2: 2 x=2] [3..3: 3 x=3], got [1..1 horizon 5100: 1 k=(null)] [2..2: 2 x=2] [3..3: 3 x=3]'

@@ -1,4 +1,4 @@
-//! Plays random or saved histories on a target, and judges only what the protocol promises (docs/testing.md).
+//! Plays random or saved histories on a target, and judges only what the protocol promises (docs/reference/tests.md).
 //!
 //! A history lists intentions, and never a response. A step that is impossible does nothing, so every part of a history
 //! is a history, it runs on any implementation, and shrinking is deletion. Each protocol has a [`Judge`].

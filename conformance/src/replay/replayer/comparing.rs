@@ -1,5 +1,5 @@
 //! Compares a step's output with the trace. The response, the sent messages and the completed requests must all match,
-//! with none missing or extra (docs/fixture-format.md).
+//! with none missing or extra (docs/reference/trace-format.md).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;

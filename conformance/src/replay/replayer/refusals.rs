@@ -1,5 +1,5 @@
 //! Checks a step's refusals: requests that the target must reject after the step. Each must return exactly the expected
-//! error, send and complete nothing, and leave the state unchanged (docs/fixture-format.md).
+//! error, send and complete nothing, and leave the state unchanged (docs/reference/trace-format.md).
 
 use std::collections::BTreeMap;
 

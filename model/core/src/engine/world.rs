@@ -2,8 +2,8 @@
 //!
 //! A protocol is a set of Stateright [`Actor`]s. Stateright's `ActorModel` can also run them, unless one reads
 //! another's state; see [`actors`](super::actors). But `ActorModel` is about 2.5 times as expensive,
-//! its states cannot be sent to another process, and it has pitfalls (see `docs/architecture.md`). [`World`] has the
-//! same semantics, and lists actions in the same order:
+//! its states cannot be sent to another process, and it has pitfalls (see `docs/internals/architecture.md`).
+//! [`World`] has the same semantics, and lists actions in the same order:
 //!
 //! 1. dropping each message in flight, if the network is lossy;
 //! 2. delivering each message in flight, sorted by sender, receiver and content;

@@ -77,7 +77,7 @@ pub(super) fn partitions(topics: &Topics) -> Vec<Partition> {
     topics.iter().flat_map(|(&topic, count)| (0..count.get()).map(move |index| Partition { topic, index })).collect()
 }
 
-/// Users keep their histories, so no step may change its meaning. docs/testing-a-coordinator.md describes each.
+/// Users keep their histories, so no step may change its meaning. docs/reference/promises.md describes each.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Step {

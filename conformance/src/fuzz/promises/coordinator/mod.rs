@@ -1,4 +1,4 @@
-//! Judges a group coordinator by what KIP-848 and KIP-1251 promise to its members (docs/testing-a-coordinator.md).
+//! Judges a group coordinator by what KIP-848 and KIP-1251 promise to its members (docs/reference/promises.md).
 //!
 //! Up to three well-behaved dynamic members use whatever epochs and assignments they receive. Nothing here predicts a
 //! response, or compares an error code.

@@ -47,7 +47,7 @@ impl<M: Model> Expander<M> {
             let found = match property.expectation {
                 Expectation::Always => !(property.condition)(&self.model, state),
                 Expectation::Sometimes => (property.condition)(&self.model, state),
-                // A single state cannot decide an `eventually` property; see `docs/architecture.md`.
+                // A single state cannot decide an `eventually` property; see `docs/internals/architecture.md`.
                 Expectation::Eventually => false,
             };
             if found {

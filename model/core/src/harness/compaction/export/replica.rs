@@ -160,7 +160,7 @@ impl Replica {
     }
 
     /// True if the last stable offset is in a gap that reaches into a later segment. After a reload, Kafka moves that
-    /// offset up to the next batch, which lets the cleaner take more segments (`docs/fuzzing.md`).
+    /// offset up to the next batch, which lets the cleaner take more segments (`docs/findings/known-limits.md`).
     pub(super) fn has_stable_offset_in_a_gap(&self) -> bool {
         let (log, stable) = (&self.broker.log, self.broker.log.stable());
         let next = log.batches.iter().find(|batch| batch.last() >= stable).map_or(log.end, |batch| batch.base);

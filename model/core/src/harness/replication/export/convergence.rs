@@ -1,4 +1,4 @@
-//! Exports the traces that judge truncation by its outcome (`docs/testing-leader-epochs.md`).
+//! Exports the traces that judge truncation by its outcome (`docs/reference/promises.md`).
 //!
 //! A case is the leader's log, the follower's log and the follower's high watermark. Each case within the bounds gets
 //! one trace. The model's brokers run its setup and its step under each variant, which gives the expected result and

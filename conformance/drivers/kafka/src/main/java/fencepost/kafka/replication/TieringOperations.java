@@ -164,7 +164,7 @@ final class TieringOperations {
 
     /**
      * Reads each segment's largest timestamp, as a broker's retention check does soon after it starts. A truncation would
-     * otherwise forget it (docs/fuzzing.md).
+     * otherwise forget it (docs/findings/known-limits.md).
      */
     private void loadTimestamps() throws IOException {
         for (Broker running : cluster.running()) {
