@@ -8,11 +8,14 @@ the examples that `cargo test --release --workspace` leaves in target/release.
 
 import argparse
 import difflib
+import json
 import os
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
+from itertools import zip_longest
 from pathlib import Path
 
 import served_pages
@@ -48,7 +51,21 @@ class Session:
             (self.folder / title[1]).write_text(body, encoding="utf-8")
         elif info == "console":
             body = COMMAND.sub(self.command, body)
+        elif driver := re.search(r'driver="([^"]+)"', info):
+            body = self.conversation(driver[1], body)
         return f"```{info}\n{body}```"
+
+    def conversation(self, driver: str, shown: str) -> str:
+        """Send the lines that start with `>` to a Python driver of the clone, and return them with its responses."""
+        commands = re.findall(r"^> (.*)", shown, re.MULTILINE)
+        output, exit_code = self.run(f"printf '%s\\n' {shlex.join(commands)} | python3 \"$FENCEPOST\"/{driver}")
+        self.commands_run += 1
+        if exit_code:
+            self.errors.append(f"{driver} exited with {exit_code}:\n{output}")
+            return shown
+        responses = [f"< {json.dumps(json.loads(line), separators=(',', ':'))}\n" for line in output.splitlines()]
+        pairs = zip_longest(commands, responses, fillvalue="")
+        return "".join(f"> {command}\n{response}" for command, response in pairs)
 
     def command(self, match: re.Match[str]) -> str:
         """Run a command, and return it with the output that the page should show."""

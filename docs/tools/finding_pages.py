@@ -212,7 +212,7 @@ def table(catalogue: Catalogue) -> str:
             continue
         also = f"; also {', '.join(other.link() for other in others)}" if others else ""
         remarks = "; ".join(filter(None, ["" if keys["kind"] == "bug" else keys["kind"], evidence([first, *others])]))
-        harm = "early expiry" if keys.get("early_expiry") else keys["harm"]
+        harm = "loss by early expiry" if keys.get("early_expiry") else keys["harm"]
         harm += f", {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
         harm += f"; fixed in {', '.join(keys['fixed_in'])}" if "fixed_in" in keys else ""
         rows.append(f"| {first.link(first.title)}{also} | {harm} |")
