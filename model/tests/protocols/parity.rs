@@ -13,7 +13,6 @@ use fencepost_core::protocols::replication::actors::Actors;
 use fencepost_core::protocols::replication::bounds::{Bounds, Metadata};
 use fencepost_core::protocols::replication::message::Msg;
 use fencepost_core::protocols::{compaction, consumer, fencing};
-use fencepost_core::registry::Registry;
 use stateright::{Checker, Expectation, Model, Property};
 
 fn counts<M: Model>(checker: &impl Checker<M>) -> [usize; 3] {
@@ -38,19 +37,6 @@ fn compare<P: Protocol<ActorState: Send + Sync>>(small: &[P], large: &P) {
 fn compare_walks<P: Protocol>(protocol: &P, walks: u64) {
     for seed in 0..walks {
         assert_eq!(compare_path(protocol, &random_path(protocol, seed, 0, 40)), Ok(()), "{protocol:?}");
-    }
-}
-
-#[test]
-fn every_configuration_steps_alike_in_an_actor_model_or_is_refused() {
-    for entry in Registry::shipped().protocols {
-        let shares_state = ["replication", "consumer", "controller"].contains(&entry.name);
-        for (subject, seed) in entry.subjects.iter().flat_map(|subject| (0..12).map(move |seed| (subject, seed))) {
-            let result =
-                subject.compare_with_actor_model(&subject.random_path(seed, 0, if shares_state { 1 } else { 40 }));
-            let is_refused = result.as_ref().is_err_and(|error| error.contains("cannot express"));
-            assert!(if shares_state { is_refused } else { result.is_ok() }, "{}: {result:?}", subject.name());
-        }
     }
 }
 

@@ -1,23 +1,16 @@
-//! The time, state and memory limits of a search, and the loop that enforces them.
+//! The time, state and memory limits of a search.
 //!
-//! Stateright has its own limits, but a search that reaches one reports that it is complete. So this module enforces
-//! the limits instead. A search that reaches one is *cut short*, whatever it found.
+//! Stateright has its own limits, but a search that reaches one reports that it is complete. So every search uses
+//! these instead. A search that reaches one is *cut short*, whatever it found.
 
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use serde::{Deserialize, Serialize};
-use stateright::Checker;
 
 use crate::engine::path::Indices;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{Control, World};
-
-/// How often [`watch`] checks the limits and reports progress.
-const INTERVAL: Duration = Duration::from_millis(50);
 
 /// The reason why a search stopped before it was complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -144,55 +137,4 @@ pub struct Silent;
 
 impl Observer for Silent {
     fn progress(&self, _: Progress) {}
-}
-
-fn count(number: usize) -> u64 {
-    u64::try_from(number).unwrap_or(u64::MAX)
-}
-
-/// Waits for a Stateright checker to finish, and stops it if it reaches a limit.
-///
-/// Returns the final counters and the reason for an early stop, if any.
-pub fn watch<P: Protocol>(
-    checker: &mut impl Checker<World<P>>,
-    control: &Control,
-    limits: &Limits,
-    observer: &dyn Observer,
-) -> (Progress, Option<Cut>) {
-    let handles = checker.handles();
-    let (sender, ended) = mpsc::channel();
-    let waiter = std::thread::spawn(move || {
-        let panicked = handles.into_iter().filter_map(|handle| handle.join().err()).count() > 0;
-        // The send fails only if the calling thread has panicked.
-        let _ = sender.send(panicked);
-    });
-    let mut cut = None;
-    let look = |checker: &dyn Checker<World<P>>| Progress {
-        unique: count(checker.unique_state_count()),
-        generated: count(checker.state_count()),
-        depth: count(checker.max_depth()),
-    };
-    loop {
-        match ended.recv_timeout(INTERVAL) {
-            Ok(false) => break,
-            Ok(true) | Err(RecvTimeoutError::Disconnected) => {
-                cut = Some(Cut::Panicked);
-                break;
-            }
-            Err(RecvTimeoutError::Timeout) => {
-                let progress = look(checker);
-                observer.progress(progress);
-                if cut.is_none() {
-                    cut = limits.reached(progress.unique);
-                    if cut.is_some() {
-                        control.stop.store(true, Ordering::Relaxed);
-                    }
-                }
-            }
-        }
-    }
-    let _ = waiter.join();
-    let progress = look(checker);
-    observer.progress(progress);
-    (progress, cut.or_else(|| limits.exceeded(progress.unique)))
 }

@@ -20,6 +20,7 @@ pub mod actors;
 pub mod assertion;
 pub(crate) mod effect;
 pub mod effort;
+pub(crate) mod erased;
 pub mod facts;
 pub mod limits;
 pub mod path;

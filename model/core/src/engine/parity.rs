@@ -7,7 +7,7 @@
 //! `ActorModel` silently drops a step that has no effect. Here such a step is an error that names the event.
 
 use std::collections::{BTreeMap, HashSet, VecDeque};
-use std::fmt::Debug;
+use std::fmt::{Debug, Display};
 
 use stateright::actor::{
     Actor, ActorModel, ActorModelAction, ActorModelState, Envelope as ActorEnvelope, LossyNetwork, Network,
@@ -84,7 +84,7 @@ fn side_by_side<P: Protocol>(world: &World<P>, reference: &Reference<P>) -> Resu
         reference.actions(&theirs, &mut their_actions);
         let translated: Vec<_> = their_actions.iter().map(translate::<P>).collect();
         let listed: Vec<_> = our_actions.iter().copied().map(Some).collect();
-        equal(&format!("the actions after {path}"), &listed, &translated)?;
+        equal(format_args!("the actions after {path}"), &listed, &translated)?;
         for (index, (our_action, their_action)) in our_actions.into_iter().zip(their_actions).enumerate() {
             let described = world.protocol.describe_action(&our_action);
             let path = format!("{path}/{index}");
@@ -119,7 +119,7 @@ pub fn compare_path<P: Protocol>(protocol: &P, path: &Indices) -> Result<(), Str
     same_state(&world, &ours, &theirs)
 }
 
-fn equal<T: PartialEq + Debug>(what: &str, ours: &T, theirs: &T) -> Result<(), String> {
+fn equal<T: PartialEq + Debug>(what: impl Display, ours: &T, theirs: &T) -> Result<(), String> {
     if ours == theirs { Ok(()) } else { Err(format!("{what}: World has {ours:?}, ActorModel {theirs:?}")) }
 }
 
@@ -146,13 +146,13 @@ where
     equal("the number of actors", &world.protocol.actors().len(), &theirs.actor_states.len())?;
     for (index, their_state) in theirs.actor_states.iter().enumerate() {
         let id = u8::try_from(index).unwrap_or(u8::MAX);
-        equal(&format!("the state of actor {index}"), &world.protocol.actor_state(&ours.actors, id), their_state)?;
+        equal(format_args!("the state of actor {index}"), &world.protocol.actor_state(&ours.actors, id), their_state)?;
         let mut our_timers = Vec::new();
         world.protocol.timers(&ours.actors, id, &mut |timer| our_timers.push(timer));
         let mut their_timers: Vec<_> = theirs.timers_set[index].iter().copied().collect();
         our_timers.sort_unstable();
         their_timers.sort_unstable();
-        equal(&format!("the timers of actor {index}"), &our_timers, &their_timers)?;
+        equal(format_args!("the timers of actor {index}"), &our_timers, &their_timers)?;
     }
     let mut in_flight = BTreeMap::new();
     for envelope in &ours.network {

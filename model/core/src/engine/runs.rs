@@ -8,14 +8,19 @@
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Instant;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::{Duration, Instant};
 
 use stateright::{Checker, Model, Property};
 
-use crate::engine::limits::{Cut, Limits, Observer, Progress, resident_bytes, watch};
+use crate::engine::erased::ErasedWorld;
+use crate::engine::limits::{Cut, Limits, Observer, Progress, resident_bytes};
 use crate::engine::path::Indices;
 use crate::engine::protocol::{Claim, Protocol};
-use crate::engine::world::World;
+use crate::engine::world::{Control, World};
+
+/// How often [`watch`] checks the limits and reports progress.
+const INTERVAL: Duration = Duration::from_millis(50);
 
 /// The time and memory that a search used.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -67,7 +72,6 @@ pub fn count<P: Protocol>(
     limits: &Limits,
     observer: &dyn Observer,
 ) -> Counted {
-    let start = Instant::now();
     let mut world = World::new(protocol.clone());
     // Register one property that is never found, so that the search covers the whole state space. Stateright
     // evaluates it once per unique state, so it also checks the real properties. Registering those separately would
@@ -77,12 +81,24 @@ pub fn count<P: Protocol>(
         false
     })];
     let control = Arc::clone(&world.control);
+    count_erased(ErasedWorld::new(world), &control, order, threads, limits, observer)
+}
+
+fn count_erased(
+    model: ErasedWorld,
+    control: &Control,
+    order: Order,
+    threads: usize,
+    limits: &Limits,
+    observer: &dyn Observer,
+) -> Counted {
+    let start = Instant::now();
     let before = limits.reached(0);
-    let checker = world.checker().threads(threads.max(1));
+    let checker = model.checker().threads(threads.max(1));
     let (progress, cut) = match (before, order) {
         (Some(cut), _) => (Progress::default(), Some(cut)),
-        (None, Order::DepthFirst) => watch(&mut checker.spawn_dfs(), &control, limits, observer),
-        (None, Order::BreadthFirst) => watch(&mut checker.spawn_bfs(), &control, limits, observer),
+        (None, Order::DepthFirst) => watch(&mut checker.spawn_dfs(), control, limits, observer),
+        (None, Order::BreadthFirst) => watch(&mut checker.spawn_bfs(), control, limits, observer),
     };
     Counted {
         progress,
@@ -110,21 +126,82 @@ pub struct Shortest {
 
 /// Searches for the shortest path to a state that violates `claim`.
 pub fn shortest<P: Protocol>(protocol: &P, claim: &Claim<P>, limits: &Limits, observer: &dyn Observer) -> Shortest {
-    let start = Instant::now();
     let mut world = World::new(protocol.clone());
     world.properties = vec![Property::always(claim.id, claim.holds)];
     let control = Arc::clone(&world.control);
+    shortest_erased(ErasedWorld::new(world), &control, claim.id, limits, observer)
+}
+
+fn shortest_erased(
+    model: ErasedWorld,
+    control: &Control,
+    property: &'static str,
+    limits: &Limits,
+    observer: &dyn Observer,
+) -> Shortest {
+    let start = Instant::now();
     if let Some(cut) = limits.reached(0) {
         return Shortest { path: None, progress: Progress::default(), cut: Some(cut), cost: Cost::since(start) };
     }
-    let mut checker = world.checker().threads(1).spawn_bfs();
-    let (progress, cut) = watch(&mut checker, &control, limits, observer);
+    let mut checker = model.checker().threads(1).spawn_bfs();
+    let (progress, cut) = watch(&mut checker, control, limits, observer);
     // Stateright replays the path to rebuild it, and a stopped `World` lists no actions.
     control.stop.store(false, Ordering::Relaxed);
     let path = checker
-        .discovery(claim.id)
+        .discovery(property)
         .map(|path| Indices(path.encode(checker.model()).split('/').filter_map(|index| index.parse().ok()).collect()));
     // A breadth-first search finds the shortest violation first, so a later limit does not affect the result.
     let cut = if path.is_some() { None } else { cut };
     Shortest { path, progress, cut, cost: Cost::since(start) }
+}
+
+fn widen(number: usize) -> u64 {
+    u64::try_from(number).unwrap_or(u64::MAX)
+}
+
+/// Waits for a Stateright checker to finish, and stops it if it reaches a limit.
+///
+/// Returns the final counters and the reason for an early stop, if any.
+fn watch(
+    checker: &mut impl Checker<ErasedWorld>,
+    control: &Control,
+    limits: &Limits,
+    observer: &dyn Observer,
+) -> (Progress, Option<Cut>) {
+    let handles = checker.handles();
+    let (sender, ended) = mpsc::channel();
+    let waiter = std::thread::spawn(move || {
+        let panicked = handles.into_iter().filter_map(|handle| handle.join().err()).count() > 0;
+        // The send fails only if the calling thread has panicked.
+        let _ = sender.send(panicked);
+    });
+    let mut cut = None;
+    let look = |checker: &dyn Checker<ErasedWorld>| Progress {
+        unique: widen(checker.unique_state_count()),
+        generated: widen(checker.state_count()),
+        depth: widen(checker.max_depth()),
+    };
+    loop {
+        match ended.recv_timeout(INTERVAL) {
+            Ok(false) => break,
+            Ok(true) | Err(RecvTimeoutError::Disconnected) => {
+                cut = Some(Cut::Panicked);
+                break;
+            }
+            Err(RecvTimeoutError::Timeout) => {
+                let progress = look(checker);
+                observer.progress(progress);
+                if cut.is_none() {
+                    cut = limits.reached(progress.unique);
+                    if cut.is_some() {
+                        control.stop.store(true, Ordering::Relaxed);
+                    }
+                }
+            }
+        }
+    }
+    let _ = waiter.join();
+    let progress = look(checker);
+    observer.progress(progress);
+    (progress, cut.or_else(|| limits.exceeded(progress.unique)))
 }

@@ -196,6 +196,22 @@ impl<P: Protocol> World<P> {
         self.init_states().remove(0)
     }
 
+    /// Like [`Model::actions`], with a call per action.
+    #[inline]
+    pub(super) fn each_action(&self, state: &WorldState<P>, mut each: impl FnMut(ActionOf<P>)) {
+        if self.control.stop.load(Ordering::Relaxed) {
+            return;
+        }
+        if self.protocol.lossy() {
+            distinct(&state.network, |envelope| each(Action::Drop(envelope)));
+        }
+        distinct(&state.network, |envelope| each(Action::Deliver(envelope)));
+        let actors = self.protocol.actors().len();
+        for id in 0..u8::try_from(actors).unwrap_or(u8::MAX) {
+            self.protocol.timers(&state.actors, id, &mut |timer| each(Action::Timeout(id, timer)));
+        }
+    }
+
     /// Like [`Model::next_state`], for a step that a property only supposes. Its events are not recorded.
     pub(crate) fn peek(&self, state: &WorldState<P>, action: ActionOf<P>) -> Option<WorldState<P>> {
         self.step(state, action, false)
@@ -342,17 +358,7 @@ impl<P: Protocol> Model for World<P> {
     }
 
     fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>) {
-        if self.control.stop.load(Ordering::Relaxed) {
-            return;
-        }
-        if self.protocol.lossy() {
-            distinct(&state.network, |envelope| actions.push(Action::Drop(envelope)));
-        }
-        distinct(&state.network, |envelope| actions.push(Action::Deliver(envelope)));
-        let actors = self.protocol.actors().len();
-        for id in 0..u8::try_from(actors).unwrap_or(u8::MAX) {
-            self.protocol.timers(&state.actors, id, &mut |timer| actions.push(Action::Timeout(id, timer)));
-        }
+        self.each_action(state, |action| actions.push(action));
     }
 
     fn next_state(&self, state: &Self::State, action: Self::Action) -> Option<Self::State> {

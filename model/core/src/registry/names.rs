@@ -62,7 +62,12 @@ fn nearest_text(nearest: &[String]) -> String {
 
 impl UnknownName {
     /// Creates the error, and picks the names in `known` that are most similar to `name`.
-    pub fn new(what: &'static str, name: &str, known: impl Iterator<Item = String>) -> Self {
+    pub fn new(what: &'static str, name: &str, mut known: impl Iterator<Item = String>) -> Self {
+        Self::among(what, name, &mut known)
+    }
+
+    /// This is not generic, so that the sorting is compiled once.
+    fn among(what: &'static str, name: &str, known: &mut dyn Iterator<Item = String>) -> Self {
         let mut scored: Vec<(f64, String)> = known
             .map(|candidate| {
                 let like = normalized_damerau_levenshtein(name, &candidate);

@@ -180,8 +180,6 @@ pub trait Subject: Send + Sync {
     fn facts_after(&self, script: &Script) -> Facts;
     /// See `simulate::random_path`.
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
-    /// See `parity::compare_path`.
-    fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String>;
     /// Like [`Self::twin`], with the responses of `fixed` instead of the fixed variant's. `None` if no trace has those steps,
     /// or if the results are the same.
     fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError>;

@@ -22,6 +22,7 @@ use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::{Explored, united};
 use crate::engine::effect::Pair;
+use crate::engine::erased::ErasedWorld;
 use crate::engine::events::Observed;
 use crate::engine::facts::Facts;
 use crate::engine::fair::{self, Runs, Stall};
@@ -41,7 +42,7 @@ use crate::engine::survey::{Request, Survey};
 use crate::engine::swarm::{self, Choice, Sample};
 use crate::engine::verbs::{Move, Obstacle, Undone};
 use crate::engine::world::{World, WorldState};
-use crate::engine::{distributed, panic_search, parity, walks};
+use crate::engine::{distributed, panic_search, walks};
 
 /// The number of states that [`Subject::identity`] hashes.
 const FIRST_STATES: usize = 300;
@@ -390,7 +391,7 @@ impl<P: Exported> Subject for Typed<P> {
     fn serve(&self, address: SocketAddr) {
         let mut world = World { draw: diagram::svg, ..self.observing_world() };
         world.properties.truncate(self.0.protocol.properties().len());
-        world.checker().serve(address);
+        ErasedWorld::new(world).serve(address);
     }
 
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
@@ -399,10 +400,6 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn protocol(&self) -> &dyn Any {
         &self.0.protocol
-    }
-
-    fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String> {
-        parity::compare_path(&self.0.protocol, path)
     }
 
     fn graph(&self, most: usize) -> Option<Graph> {
