@@ -1,47 +1,56 @@
 //! The step of a counterexample at which the design errs, and the same steps with the fix.
+//!
+//! [`Mistake::of`] repeats the counterexample's choices under the fix, and compares the two runs. The cause then decides
+//! which step a report points to:
+//!
+//! | cause | step |
+//! |---|---|
+//! | a finding | the last one with its `mistake_event`, or else the first difference |
+//! | a bug of Kafka's history, or a mutant | the first difference |
+//! | a known limit | the first difference, or else the step that completes its trigger |
+//! | a permitted loss | the first one after which the property is not claimed |
+//! | any other | the one at which the property fails |
+//!
+//! If the fix does not help, the runs have no first difference, and the first violation of any property takes its place.
 
 use std::sync::Arc;
 
 use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::story::Story;
+use fencepost_core::findings::Finding;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::variants::history::Bug;
 
-use super::{Case, Cause, Diagnosis, Lab, Length, Repair, rejected_in, repaired};
+use super::{Case, Cause, Diagnosis, Lab, Length, Limit, Repair, rejected_in, repaired};
 
-/// What happens at the step that a mistake names.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Lead {
-    Bug,
-    Planted,
-    /// As in "The guarantee ends".
-    Other(&'static str),
-}
-
-/// A fix can also change a harmless step, for example by adding an epoch to each request.
-const FIRST_DIFFERENCE: Lead = Lead::Other("The runs with and without the fix first differ");
-const FIRST_VIOLATION: Lead = Lead::Other("The first property fails");
-
-/// A rule or mutant of the design that a KIP rejected.
-struct Rejection {
-    is_cause: bool,
-    text: String,
-}
-
+/// What a report says about one step of a counterexample: that the design errs there, how, and what the fix does instead.
 pub(crate) struct Mistake {
     pub(crate) cause: Cause,
     /// The cause in a few words, unless [`Self::why`] names it.
     pub(crate) name: Option<String>,
     pub(crate) step: usize,
-    lead: Lead,
+    heading: Heading,
     pub(crate) why: String,
     /// What the fix changes at that step, unless [`Self::why`] says that.
     pub(crate) instead: Option<String>,
     pub(crate) fix: Option<Fix>,
 }
+
+/// How much a report claims about the step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Heading {
+    Bug,
+    Mutant,
+    /// Something only becomes visible there, as in "The guarantee ends".
+    Shows(&'static str),
+}
+
+/// A fix can also change a harmless step, for example by adding an epoch to each request.
+const FIRST_DIFFERENCE: Heading = Heading::Shows("The runs with and without the fix first differ");
+const FIRST_VIOLATION: Heading = Heading::Shows("The first property fails");
 
 /// A path's choices under another design.
 pub(crate) struct Fix {
@@ -62,114 +71,183 @@ pub(crate) struct Told<'a> {
     pub(crate) story: &'a Story,
 }
 
+/// A rule or mutant of the design that a KIP rejected.
+struct Rejection {
+    is_cause: bool,
+    text: String,
+}
+
 impl Mistake {
     pub(crate) fn of(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Self {
-        let Told { subject, path, property, story } = told;
-        let script = subject.script(path);
-        let case = Lab::quick(registry).case_at(subject, path, property);
         // Without a bug to name, the steps are only compared with those under the repair.
         let cause = diagnosis.and_then(|one| one.known().cloned().or_else(|| one.cause.repair().map(Cause::Design)));
         let cause = cause.unwrap_or(Cause::Unknown);
-        let name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
-        let name = name.and_then(|one| one.words(Length::Short));
-        let with_one_change = || {
-            let repair = cause.repair()?;
-            let subject = registry.customize(&repaired(&case.as_ref()?.question, [&repair])).ok()?.subject;
-            let (story, facts) = (subject.repeated(&script), subject.facts_after(&script));
-            let design = match (cause.kafka_bug(), &repair) {
-                (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
-                _ => repair.to_string(),
-            };
-            Some(Fix { design, story, outcome: Some((subject, facts)) })
+        let needs_name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
+        let name = needs_name.and_then(|one| one.words(Length::Short));
+
+        let case = Lab::quick(registry).case_at(told.subject, told.path, told.property);
+        let fix = case.as_ref().and_then(|case| Fix::by_repair(registry, told, case, &cause));
+        let fix = fix.or_else(|| Fix::by_fixed_variant(told));
+        let runs = Comparison::new(told, case.as_ref(), &cause, fix.as_ref());
+        let mut rejection = case.as_ref().and_then(|case| rejection(case, &cause));
+
+        let (heading, step, mut why) = match (&cause, runs.diverging_fix()) {
+            (Cause::Finding(finding), _) => runs.of_finding(finding),
+            (Cause::FixedInKafka(bug, _), _) => runs.of_past_bug(bug),
+            (Cause::Limit(limit), _) => runs.of_limit(limit),
+            (Cause::Permitted(when), _) => runs.of_permitted_loss(registry, when),
+            (Cause::Design(Repair::Mutant(mutant)), _) => runs.of_mutant(mutant, rejection.take_if(|one| one.is_cause)),
+            (_, Some(fix)) => runs.of_unknown_mistake(fix, rejection.take()),
+            (_, None) => (FIRST_VIOLATION, runs.suspect, runs.observation()),
         };
-        let fixed_variant = || {
-            let fixed = subject.fixed_story(path)?;
-            Some(Fix { design: "in the fixed variant".to_owned(), story: fixed, outcome: None })
-        };
-        let fix = with_one_change().or_else(fixed_variant);
-        // The fixed variant can avoid these steps to a limit, but that does not make its difference a fix.
-        let has_fix = cause.limit().is_none() || cause.repair().is_some();
-        let helps = fix.as_ref().filter(|fix| has_fix && fix.story.verdict(property).is_none());
-        let fork = helps.and_then(|fix| Some((story.fork(&fix.story, property)?, &fix.story)));
-        let first = story.frames.iter().flat_map(|frame| &frame.violations).next();
-        let step = fork.map(|(step, _)| step).or(first.map(|violation| violation.since)).unwrap_or(story.steps());
-        let observed = || {
-            let contrast = fork.and_then(|(step, fixed)| story.contrast(fixed, "With the fix", step));
-            let violation = story.violation(step, Some(property)).map(|violation| story.explain(step, violation));
-            contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
-        };
-        let mut rejected = case.as_ref().and_then(|case| rejection(case, &cause));
-        // A step is the bug if the runs agree before it, and it makes the violating decision that the fix does not make.
-        let decides = |fixed: &Story| story.frames[step].scene.events != fixed.frames[step].scene.events;
-        let blame = match fork {
-            Some((_, fixed)) if decides(fixed) && story.verdict(property).is_some_and(|one| one.since == step) => {
-                Lead::Bug
-            }
-            Some(_) => FIRST_DIFFERENCE,
-            None => FIRST_VIOLATION,
-        };
-        let (lead, step, why) = match &cause {
-            Cause::Finding(finding) => {
-                let marked = finding.mistake_event.zip(case.as_ref()).and_then(|(event, case)| {
-                    case.events()
-                        .iter()
-                        .take(story.frames.len())
-                        .rposition(|events| events.iter().any(|one| one == event))
-                });
-                let lead = if marked.is_some() { Lead::Bug } else { blame };
-                (lead, marked.unwrap_or(step), finding.mistake.map_or_else(observed, str::to_owned))
-            }
-            Cause::FixedInKafka(bug, _) => {
-                (if bug.is_withdrawn() { Lead::Planted } else { blame }, step, mistake_of(bug))
-            }
-            Cause::Limit(limit) => {
-                let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
-                let events = events.unwrap_or_default();
-                let triggered =
-                    (1..events.len().min(story.frames.len())).find(|step| limit.trigger().is_on(&events[..=*step]));
-                let lead = if limit.finding().is_some() { "A known finding shows" } else { "A known limit shows" };
-                (Lead::Other(lead), triggered.unwrap_or(step), limit.cause.clone())
-            }
-            Cause::Permitted(when) => {
-                let why = format!("The property is not claimed {when}, and the settings permit that.");
-                let left = case.as_ref().and_then(|case| condition_left(registry, case, when));
-                (Lead::Other("The guarantee ends"), left.unwrap_or(step), why)
-            }
-            Cause::Design(Repair::Mutant(mutant)) => {
-                // The explanation of a rejected design says more than its mutant's summary.
-                let flaw = rejected.take_if(|one| one.is_cause).map(|one| one.text);
-                let summary = || summary(case.as_ref()?.custom.model(), mutant);
-                (Lead::Planted, step, flaw.or_else(summary).unwrap_or_else(observed))
-            }
-            // The first difference can be a harmless step, so it is not called the mistake.
-            _ if fork.is_some() => {
-                let design = helps.map_or("", |fix| &fix.design);
-                let flaw = rejected.map(|one| one.text + " ").unwrap_or_default();
-                let why = format!("{flaw}The run first differs at step {step} from the one {design}.");
-                let step = story.verdict(property).map_or(story.steps(), |violation| violation.since);
-                return Self { cause, name, step, lead: Lead::Other("The property fails"), why, instead: None, fix };
-            }
-            _ => (FIRST_VIOLATION, step, observed()),
-        };
-        // No fix is named for a loss that the settings permit.
-        let helps = helps.filter(|_| !matches!(cause, Cause::Permitted(_)));
-        let instead = helps.and_then(|fix| story.instead(&fix.story, step)).filter(|text| !text.starts_with(&why));
-        let why = rejected.into_iter().fold(why, |why, one| format!("{why} {}", one.text));
-        Self { cause, name, step, lead, why, instead, fix }
+        let instead = runs.instead(&cause, step).filter(|text| !text.starts_with(&why));
+        if let Some(rejection) = rejection {
+            why = format!("{why} {}", rejection.text);
+        }
+        Self { cause, name, step, heading, why, instead, fix }
     }
 
-    /// Calls the step the bug, because the caller knows that it is. A planted bug keeps its name.
+    /// Calls the step the bug, because the caller knows that it is. A mutant keeps its heading.
     pub(crate) fn established(self) -> Self {
-        if self.lead == Lead::Planted { self } else { Self { lead: Lead::Bug, ..self } }
+        if self.heading == Heading::Mutant { self } else { Self { heading: Heading::Bug, ..self } }
     }
 
     /// The words before [`Self::why`].
     pub(crate) fn heading(&self) -> String {
-        match self.lead {
-            Lead::Bug => format!("Step {} is the bug.", self.step),
-            Lead::Planted => format!("The planted bug acts at step {}.", self.step),
-            Lead::Other(lead) => format!("{lead} at step {}.", self.step),
+        match self.heading {
+            Heading::Bug => format!("Step {} is the bug.", self.step),
+            Heading::Mutant => format!("The planted bug acts at step {}.", self.step),
+            Heading::Shows(event) => format!("{event} at step {}.", self.step),
         }
+    }
+}
+
+impl Fix {
+    /// The same choices after the one change that removes the cause.
+    fn by_repair(registry: &Registry, told: Told<'_>, case: &Case, cause: &Cause) -> Option<Self> {
+        let (repair, script) = (cause.repair()?, told.subject.script(told.path));
+        let subject = registry.customize(&repaired(&case.question, [&repair])).ok()?.subject;
+        let (story, facts) = (subject.repeated(&script), subject.facts_after(&script));
+        let design = match (cause.kafka_bug(), &repair) {
+            (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
+            _ => repair.to_string(),
+        };
+        Some(Self { design, story, outcome: Some((subject, facts)) })
+    }
+
+    fn by_fixed_variant(told: Told<'_>) -> Option<Self> {
+        let story = told.subject.fixed_story(told.path)?;
+        Some(Self { design: "in the fixed variant".to_owned(), story, outcome: None })
+    }
+}
+
+/// A counterexample beside the same choices under its fix.
+struct Comparison<'a> {
+    told: Told<'a>,
+    /// `None` if the model cannot repeat steps.
+    case: Option<&'a Case>,
+    /// The fix, if its run does not violate the property.
+    fix: Option<&'a Fix>,
+    /// True if that run differs from the counterexample in a step.
+    diverges: bool,
+    /// The step of the first difference, or else of the first violation.
+    suspect: usize,
+}
+
+/// A mistake's heading, its step and its explanation.
+type Explanation = (Heading, usize, String);
+
+impl<'a> Comparison<'a> {
+    fn new(told: Told<'a>, case: Option<&'a Case>, cause: &Cause, fix: Option<&'a Fix>) -> Self {
+        let Told { story, property, .. } = told;
+        // The fixed variant can avoid these steps to a limit, but that does not make its difference a fix.
+        let is_fixable = cause.limit().is_none() || cause.repair().is_some();
+        let fix = fix.filter(|fix| is_fixable && fix.story.verdict(property).is_none());
+        let first_difference = fix.and_then(|fix| story.fork(&fix.story, property));
+        let first_violation = story.frames.iter().flat_map(|frame| &frame.violations).next().map(|one| one.since);
+        let suspect = first_difference.or(first_violation).unwrap_or(story.steps());
+        Self { told, case, fix, diverges: first_difference.is_some(), suspect }
+    }
+
+    fn diverging_fix(&self) -> Option<&'a Fix> {
+        self.fix.filter(|_| self.diverges)
+    }
+
+    /// The suspect is the bug if the runs agree before it, and it makes the violating decision that the fix does not make.
+    fn heading(&self) -> Heading {
+        let (Told { story, property, .. }, step) = (self.told, self.suspect);
+        let Some(fix) = self.diverging_fix() else { return FIRST_VIOLATION };
+        let decides_otherwise = story.frames[step].scene.events != fix.story.frames[step].scene.events;
+        let violates = story.verdict(property).is_some_and(|violation| violation.since == step);
+        if decides_otherwise && violates { Heading::Bug } else { FIRST_DIFFERENCE }
+    }
+
+    /// What the runs themselves show at the suspect. It serves for a cause without an explanation of its own.
+    fn observation(&self) -> String {
+        let (Told { story, property, .. }, step) = (self.told, self.suspect);
+        let contrast = self.diverging_fix().and_then(|fix| story.contrast(&fix.story, "With the fix", step));
+        let violation = story.violation(step, Some(property)).map(|violation| story.explain(step, violation));
+        contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
+    }
+
+    /// What the fix does at this step.
+    fn instead(&self, cause: &Cause, step: usize) -> Option<String> {
+        match cause {
+            // No fix is named for a loss that the settings permit.
+            Cause::Permitted(_) => None,
+            // The step is then the violation, and the runs have differed since an earlier one.
+            Cause::Design(Repair::Rule { .. }) | Cause::Several | Cause::Unknown if self.diverges => None,
+            _ => self.told.story.instead(&self.fix?.story, step),
+        }
+    }
+
+    /// The events of each frame. Those of the steps that a property only supposes are left out.
+    fn events(&self) -> Vec<Vec<String>> {
+        let mut events = self.case.map(Case::events).unwrap_or_default();
+        events.truncate(self.told.story.frames.len());
+        events
+    }
+
+    fn of_finding(&self, finding: &Finding) -> Explanation {
+        let why = finding.mistake.map_or_else(|| self.observation(), str::to_owned);
+        let last_step_with = |event| self.events().iter().rposition(|step| step.iter().any(|one| one == event));
+        match finding.mistake_event.and_then(last_step_with) {
+            Some(step) => (Heading::Bug, step, why),
+            None => (self.heading(), self.suspect, why),
+        }
+    }
+
+    fn of_past_bug(&self, bug: &Bug) -> Explanation {
+        let heading = if bug.is_withdrawn() { Heading::Mutant } else { self.heading() };
+        (heading, self.suspect, mistake_of(bug))
+    }
+
+    fn of_limit(&self, limit: &Limit) -> Explanation {
+        let heading = if limit.finding().is_some() { "A known finding shows" } else { "A known limit shows" };
+        let events = if self.diverges { Vec::new() } else { self.events() };
+        let triggered = (1..events.len()).find(|step| limit.trigger().is_on(&events[..=*step]));
+        (Heading::Shows(heading), triggered.unwrap_or(self.suspect), limit.cause.clone())
+    }
+
+    fn of_permitted_loss(&self, registry: &Registry, when: &str) -> Explanation {
+        let step = self.case.and_then(|case| condition_left(registry, case, when)).unwrap_or(self.suspect);
+        let why = format!("The property is not claimed {when}, and the settings permit that.");
+        (Heading::Shows("The guarantee ends"), step, why)
+    }
+
+    /// The explanation of a rejected design says more than its mutant's summary.
+    fn of_mutant(&self, mutant: &str, rejection: Option<Rejection>) -> Explanation {
+        let why = rejection.map(|one| one.text).or_else(|| summary(self.case?.custom.model(), mutant));
+        (Heading::Mutant, self.suspect, why.unwrap_or_else(|| self.observation()))
+    }
+
+    /// The first difference can be a harmless step, so it is not called the mistake.
+    fn of_unknown_mistake(&self, fix: &Fix, rejection: Option<Rejection>) -> Explanation {
+        let Told { story, property, .. } = self.told;
+        let flaw = rejection.map(|one| one.text + " ").unwrap_or_default();
+        let why = format!("{flaw}The run first differs at step {} from the one {}.", self.suspect, fix.design);
+        let step = story.verdict(property).map_or(story.steps(), |violation| violation.since);
+        (Heading::Shows("The property fails"), step, why)
     }
 }
 

@@ -1,5 +1,12 @@
-//! The searches of a hunt. Each is prepared from what the hunt knows, runs on any thread, and returns a handler that
-//! enters its result. Only the preparation and the handler may use the hunt's entries, ladder and tally.
+//! The searches of a hunt: exhaustive ones, weighted walks, and those that follow up a known cause.
+//!
+//! Each is a [`Task`] with three parts:
+//!
+//! 1. The scheduling thread prepares it. It chooses the bounds, and applies the fixes of the causes found so far.
+//! 2. Any thread runs the search. That reads nothing which the hunt changes, so its timing cannot affect the report.
+//! 3. The scheduling thread handles the result. It adds the coverage to the tally, and passes the violations to the triage.
+//!
+//! A set of properties is a `u64` with one bit per index, and every duration is counted work (see [`effort`]).
 
 use std::time::Duration;
 
@@ -19,11 +26,16 @@ use crate::cause::{Case, Repair, harm_rank, repaired};
 /// The steps of the walks on one set of bounds.
 pub(super) const SAMPLE_STEPS: usize = 10_000;
 const FOLLOW_UP_TIME: Duration = Duration::from_millis(150);
+/// One follow-up in this many is an exhaustive search, and the others are walks.
+const FOLLOW_UPS_PER_SEARCH: usize = 8;
 const SYMBOLIC_BEYOND_STATES: u64 = 30_000;
 
+/// Enters the result of a finished search into the hunt.
 pub(super) type Handler<'h> = Box<dyn FnOnce() + Send + 'h>;
 
+/// A prepared search.
 pub(super) struct Task<'h> {
+    /// The name to report if the model panics.
     pub(super) configuration: String,
     /// The most that the search is expected to cost.
     pub(super) reserved: Duration,
@@ -52,10 +64,12 @@ pub(super) struct Searched {
     pub(super) time: Duration,
     /// The properties that the search left out because it was lean, one bit each.
     pub(super) skipped: u64,
+    /// Each violated property, with its shortest counterexample.
     paths: Vec<(usize, Indices)>,
 }
 
 impl Hunt<'_> {
+    /// The question after these repairs, and its configuration.
     pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, Custom) {
         let question = repaired(question, fixes);
         let custom = self.lab.registry.customize(&question).expect("a repair keeps the bounds valid");
@@ -75,7 +89,7 @@ impl Hunt<'_> {
         Searched { counted, time, skipped, paths }
     }
 
-    /// Enters a search's facts and violations. Returns the result of [`Self::report`].
+    /// Enters a search's coverage and violations. Returns true if a known fix that the search lacked removes one of those.
     pub(super) fn enter(
         &self,
         (question, custom): (&Question, &Custom),
@@ -91,11 +105,12 @@ impl Hunt<'_> {
             Some(Cut::Memory) => self.out_of_memory(),
             _ => {}
         }
-        self.report(question, custom, searched.paths.clone(), fixes)
+        self.triage_all(question, custom, searched.paths.clone(), fixes)
     }
 
-    /// Returns `None` if the bounds are invalid, or were exhausted before.
-    pub(super) fn exhaust(&self, mut rung: Rung, most: Duration) -> Option<Task<'_>> {
+    /// Prepares the exhaustive search of one size with one set of faults, for at most the time `most`. Returns `None` if
+    /// those bounds are invalid, or were exhausted before.
+    pub(super) fn exhaust(&self, rung: Rung, most: Duration) -> Option<Task<'_>> {
         let (size, levels) = &rung.point;
         let Some((question, custom)) = self.within(self.plan.combine(self.plan.sizes[*size].clone(), levels)) else {
             self.work().ladder.skip(&rung);
@@ -103,39 +118,46 @@ impl Hunt<'_> {
         };
         let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, &custom));
         let (question, custom) = self.with_fixes(&question, &fixes);
-        let same_bounds = self.work().tally.time_of(&custom);
-        if let Some(time) = same_bounds {
+        let earlier_time = self.work().tally.time_of(&custom);
+        if let Some(time) = earlier_time {
             self.work().ladder.finish(&rung, time);
             return None;
         }
         // The first search stops at a violation, because the fix of its cause changes the states anyway.
-        let wanted = if rung.all_fixes { 0 } else { !self.unrepairable() };
-        let (known, time) = (self.fixes(&|_, _| false).len(), rung.time().min(most));
+        let stops_at = if rung.all_fixes { 0 } else { !self.unrepairable() };
+        let (fixes_before, time) = (self.known_fixes(), rung.time().min(most));
         let handle = move |custom: &Custom, searched: Searched| {
-            let fixable = self.enter((&question, custom), &searched, &fixes);
-            let has_new_fix = self.fixes(&|_, _| false).len() != known;
+            let lacked_a_fix = self.enter((&question, custom), &searched, &fixes);
+            let has_new_fix = self.known_fixes() != fixes_before;
             let mut work = self.work();
             work.ladder.charge(&rung, searched.time);
             work.tally.enable(&rung.point.1);
-            if fixable || searched.counted.failed & wanted != 0 {
-                // The fix may uncover another cause.
-                rung.all_fixes |= !has_new_fix;
-                work.ladder.add(rung);
+            if lacked_a_fix || searched.counted.failed & stops_at != 0 {
+                // The fix may uncover another cause. Without a new fix, the same search would stop there again.
+                work.ladder.add(Rung { all_fixes: rung.all_fixes || !has_new_fix, ..rung });
             } else if searched.counted.cut.is_some() {
+                // It ran out of time, and returns later with more.
                 work.ladder.add(Rung { estimate: time.max(rung.estimate), late: true, ..rung });
             } else {
                 work.tally.exhaust(custom, &searched);
                 work.ladder.finish(&rung, searched.time);
             }
         };
-        Some(Task::new(custom, time, move |custom| self.survey(custom, wanted, time), handle))
+        Some(Task::new(custom, time, move |custom| self.survey(custom, stops_at, time), handle))
     }
 
+    /// The number of fixes that a search can apply.
+    fn known_fixes(&self) -> usize {
+        self.fixes(&|_, _| false).len()
+    }
+
+    /// The cost of the walks on one set of bounds.
     pub(super) fn sample_time(&self) -> Duration {
         Duration::from_nanos(self.plan.prices().step_ns * SAMPLE_STEPS as u64)
     }
 
-    /// The walks continue the violation `from`, if it also occurs in these bounds.
+    /// Prepares weighted walks with these `levels` of the faults. They continue the violation `from`, if it also occurs in
+    /// these bounds.
     pub(super) fn sample(
         &self,
         question: &Question,
@@ -157,10 +179,11 @@ impl Hunt<'_> {
             work.tally.enable(&levels);
             work.tally.sample(sample.walks);
             drop(work);
-            self.report(&question, custom, sample.violations.into_iter().collect(), &fixes);
+            self.triage_all(&question, custom, sample.violations.into_iter().collect(), &fixes);
         })
     }
 
+    /// Prepares a search for a worse harm of the entry's cause. It applies the fixes of all other causes.
     pub(super) fn follow_up(
         &self,
         entry: &Entry,
@@ -170,7 +193,7 @@ impl Hunt<'_> {
     ) -> Task<'_> {
         let fixes = self.fixes(&|_, repair| Some(repair) == entry.cause().repair().as_ref());
         let property = match entry.worse_property() {
-            Some(property) if random.choose(8) == Some(0) => property,
+            Some(property) if random.choose(FOLLOW_UPS_PER_SEARCH) == Some(0) => property,
             _ => return self.sample(question, fixes, Some(&entry.case), levels, random),
         };
         let (question, custom) = self.with_fixes(question, &fixes);
@@ -183,9 +206,15 @@ impl Hunt<'_> {
         })
     }
 
-    /// Handles the violations of one search, the most harmful first. Returns true if a known repair that the search did
-    /// not apply removes one, and leaves the others to a search that applies it.
-    fn report(&self, question: &Question, custom: &Custom, mut paths: Vec<(usize, Indices)>, fixes: &[Repair]) -> bool {
+    /// Passes the violations of one search to the triage, the most harmful first. Returns true as soon as a known fix that
+    /// is not among `fixes` removes one. The remaining violations are then left to a search with that fix.
+    fn triage_all(
+        &self,
+        question: &Question,
+        custom: &Custom,
+        mut paths: Vec<(usize, Indices)>,
+        fixes: &[Repair],
+    ) -> bool {
         let properties = custom.subject.properties();
         paths.sort_by_key(|(property, _)| harm_rank(custom.model(), properties[*property].id));
         let mut cases = paths
