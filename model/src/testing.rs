@@ -36,6 +36,7 @@ pub mod check {
             matrix_of: &|entry| Matrix::read(&options.matrix, entry.name),
             watcher: &|_| Box::new(Nothing),
             explains: usize::MAX,
+            start: std::time::Instant::now(),
         };
         let mut outcome = checker.run(plan)?;
         (outcome.report.seconds, outcome.report.peak_memory_bytes) = (0.0, 0);

@@ -1,6 +1,7 @@
 //! Decides the verdict of each run. Nothing changes it afterwards.
 
 use std::sync::Arc;
+use std::time::Instant;
 
 use fencepost_core::engine::limits::Cut;
 use fencepost_core::engine::path::Indices;
@@ -51,7 +52,7 @@ pub(super) struct Judge<'a> {
 
 impl Judge<'_> {
     pub(super) fn judge(&self, run: &Run) -> Judgement {
-        let (registry, limits) = (self.registry, &self.options.limits);
+        let (start, registry, limits) = (Instant::now(), self.registry, &self.options.limits);
         let (added, mut refused_causes) = (self.added(run), Vec::new());
         let violations = run.results.shortest.iter().map(|(index, found)| self.violation(run, *index, found, &added));
         let violations: Vec<_> = violations.collect();
@@ -95,7 +96,7 @@ impl Judge<'_> {
         let mut warnings = run.warnings();
         warnings.retain(|warning| !untested.contains(warning));
         untested.extend(run.own().filter(|_| !idle_keys.is_empty()).map(|own| own.advice_on(&idle_keys)));
-        let verdicts = [vec![self.summary(run, cut, sentences)], violations].concat();
+        let verdicts = [vec![self.summary(run, cut, sentences, start)], violations].concat();
         let untested = Some(untested.join(" ")).filter(|text| !text.is_empty());
         Judgement { verdicts, untested, idle_keys, refused_causes, added, warnings }
     }
@@ -112,7 +113,8 @@ impl Judge<'_> {
         run.paths().filter(is_added).map(|(_, id, _)| id).collect()
     }
 
-    fn summary(&self, run: &Run, cut: Option<Cut>, differences: Vec<String>) -> Verdict {
+    /// `start` is when the judging began, which can take searches of its own.
+    fn summary(&self, run: &Run, cut: Option<Cut>, differences: Vec<String>, start: Instant) -> Verdict {
         let (counted, found) = (run.counted(), cut.map_or(Answer::Holds, Answer::Cut));
         let is_known = run.row.is_some() || run.job.expects != Expects::Matrix || self.options.bless;
         let some_fail = counted.failed != 0 || run.row.as_ref().is_some_and(|row| !row.fails.is_empty());
@@ -131,7 +133,7 @@ impl Judge<'_> {
             generated: counted.progress.generated,
             depth: None,
             simulated: run.subject.walks(),
-            seconds: counted.cost.seconds,
+            seconds: run.results.seconds + start.elapsed().as_secs_f64(),
             memory_bytes: counted.cost.memory_bytes,
         }
     }

@@ -56,8 +56,9 @@ impl Results {
         }
     }
 
-    /// If a limit has ended this search, adds what the short one before it has found.
+    /// Adds the time of the short search before this one. If a limit has ended this one, also adds what that has found.
     pub(super) fn add_look(&mut self, mut look: Self) {
+        self.seconds += look.seconds;
         let got_further = look.states() > self.states();
         let Some((own, other)) = self.counted.as_mut().zip(look.counted).filter(|(own, _)| own.cut.is_some()) else {
             return;

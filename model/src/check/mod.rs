@@ -119,11 +119,13 @@ pub(crate) struct Checker<'a> {
     pub(crate) watcher: &'a dyn Fn(&[Job]) -> Box<dyn Watcher>,
     /// The most failures whose counterexamples a report tells. Each takes further experiments.
     pub(crate) explains: usize,
+    /// The start of the time that the report gives. Planning belongs to it, because it can search too.
+    pub(crate) start: Instant,
 }
 
 impl Checker<'_> {
     pub(crate) fn run(&self, plan: Plan) -> Result<Outcome, CheckError> {
-        let (start, Self { registry, options, .. }) = (Instant::now(), self);
+        let Self { registry, options, start, .. } = self;
         if options.bless && !plan.is_whole {
             return Err(CheckError::BlessFiltered);
         }
@@ -171,6 +173,7 @@ impl Checker<'_> {
             if !run.job.is_judged() {
                 continue;
             }
+            let experiments = Instant::now();
             // A rule that the story has not reached may take effect with another timing.
             if run.unexpected().next().is_none() {
                 run.telling.iter_mut().for_each(|telling| telling.vary(registry, &options.limits));
@@ -179,6 +182,7 @@ impl Checker<'_> {
                 failures += 1;
                 run.explain(registry);
             }
+            run.judged.verdicts[0].seconds += experiments.elapsed().as_secs_f64();
         }
         for run in runs.iter().filter(|run| run.job.is_judged()) {
             report.add(run, options.spread.as_ref());

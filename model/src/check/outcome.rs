@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Instant;
 
 use fencepost_core::engine::assertion::FailedAssertion;
 use fencepost_core::engine::keys::About;
@@ -116,11 +117,13 @@ impl Run {
 
     /// Names the causes of these properties' violations. The experiments would meet a failed assertion again.
     pub(super) fn name_causes(&mut self, properties: u64, registry: &Registry) {
+        let start = Instant::now();
         let lab = Storyline::lab(self.telling.as_ref().map(|telling| &telling.story), registry);
         let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
         self.causes = wanted
             .filter_map(|(_, id, path)| Some((id, lab.diagnose_path(self.subject.as_ref(), path, id)?)))
             .collect();
+        self.results.seconds += start.elapsed().as_secs_f64();
     }
 
     pub(super) fn explain(&mut self, registry: &Registry) {

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Instant;
 
 use fencepost_core::engine::facts::ones;
 use fencepost_core::engine::limits::{Cut, Observer, Progress};
@@ -38,6 +39,8 @@ pub struct Item {
 /// The results of all searches of one configuration.
 #[derive(Clone, Debug, Default)]
 pub struct Results {
+    /// The wall-clock time of these searches, and of the experiments that name their causes.
+    pub seconds: f64,
     /// The state counts, and the properties that were violated or exercised.
     pub counted: Option<Counted>,
     /// The shortest counterexample of each property that fails or is expected to, by property index.
@@ -251,7 +254,7 @@ impl Job<'_> {
         goes_on: &dyn Fn(&Results) -> bool,
     ) {
         let options = &Options { limits: memory::with_room(&options.limits), ..options.clone() };
-        let earlier = self.result.take().map(|(results, _)| results);
+        let (start, earlier) = (Instant::now(), self.result.take().map(|(results, _)| results));
         let rows = method.rows_of(self.told.item);
         let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);
         // The other properties can show a bug that a row does not, but a long search first judges only the rows.
@@ -277,6 +280,7 @@ impl Job<'_> {
         if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(Cut::Memory) {
             memory::release(&options.limits);
         }
+        results.seconds = start.elapsed().as_secs_f64();
         self.is_over = !goes_on(&results);
         if let Some(look) = earlier {
             if let Some(rows) = rows {
@@ -373,5 +377,5 @@ pub(super) fn collect(
             results.shortest.insert(index, found);
         }
     }
-    Results { counted: Some(counted), ..results }
+    Results { seconds: counted.cost.seconds, counted: Some(counted), ..results }
 }

@@ -1,5 +1,7 @@
 //! The check of a story. Its results take the place of a search's, so that every report treats both alike.
 
+use std::time::Instant;
+
 use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::program;
 use fencepost_core::engine::runs::Shortest;
@@ -60,7 +62,7 @@ pub(crate) struct Variation {
 
 /// Plays the job's story.
 pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Telling) {
-    let check = job.own.as_ref().expect("the job has a question");
+    let (start, check) = (Instant::now(), job.own.as_ref().expect("the job has a question"));
     let (story, subject) = (check.story.as_ref().expect("it is a story"), item.subject.as_ref());
     let Told { played, impossible, limit, stall, warnings } = story.tell(subject, &options.limits);
     let mut counted = played.counted.clone();
@@ -89,7 +91,8 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Te
         failed: counted.failed,
         left: conditions.filter(|(bit, _)| counted.applied >> bit & 1 == 1).map(|(_, one)| one.outside).collect(),
     };
-    (collect(item, options, counted, &run), telling)
+    let results = collect(item, options, counted, &run);
+    (Results { seconds: start.elapsed().as_secs_f64(), ..results }, telling)
 }
 
 impl Telling {

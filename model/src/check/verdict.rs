@@ -79,7 +79,7 @@ pub struct Verdict {
     /// The random walks that gave this result, if the search was not exhaustive.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub simulated: Option<Walks>,
-    /// The wall-clock time of the search, in seconds.
+    /// The wall-clock time in seconds: of a violation's search, or in a summary of all searches and experiments.
     pub seconds: f64,
     /// The resident memory of the process at the end of the search, in bytes.
     pub memory_bytes: u64,

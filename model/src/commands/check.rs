@@ -1,7 +1,7 @@
 //! `fencepost-model check`.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use clap::Args;
 use fencepost_core::engine::distributed::fingerprint::Width;
@@ -150,6 +150,7 @@ enum Format {
 impl Arguments {
     /// Returns `None` if the flags ask for a listing instead of a check.
     pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
+        let start = Instant::now();
         if self.print_schema {
             print(format!("{:#}\n", question_file::schema(registry)?))?;
             return Ok(None);
@@ -168,7 +169,8 @@ impl Arguments {
         let questions = self.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let mut outputs = Outputs::reading(questions.chain(self.hosts.clone()).chain(matrices));
         let reports = Reports::claim([&self.report, &self.junit, &self.markdown].map(Option::as_deref), &mut outputs)?;
-        let outcome = self.plan(registry).and_then(|plan| self.check(plan, directory.as_deref(), &reports, registry));
+        let check = |plan| self.check(plan, start, directory.as_deref(), &reports, registry);
+        let outcome = self.plan(registry).and_then(check);
         let outcome = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
         let summary = Summary::new(&outcome, self.verbose, self.alternatives);
         let printed = print(if self.format == Format::Summary { summary.text() } else { summary.table() });
@@ -225,6 +227,7 @@ impl Arguments {
     fn check(
         &self,
         plan: Plan,
+        start: Instant,
         directory: Option<&Path>,
         reports: &Reports,
         registry: &Registry,
@@ -270,6 +273,7 @@ impl Arguments {
                 Box::new(Announcer::new(jobs, reports, options, is_summary && !self.verbose, columns.clone()))
             },
             explains: if is_summary || self.junit.is_some() || self.markdown.is_some() { usize::MAX } else { FEW },
+            start,
         };
         Ok(checker.run(plan)?)
     }

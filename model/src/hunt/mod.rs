@@ -240,6 +240,8 @@ pub(crate) struct Hunt<'a> {
     wanted: Vec<String>,
     /// The limits of the searches. The hunt sets their flag to end them.
     limits: Limits,
+    /// The start of its preparation, which loads the stored paths.
+    created: Instant,
     found: Mutex<Found>,
     work: Mutex<Work>,
 }
@@ -287,6 +289,7 @@ impl<'a> Hunt<'a> {
         options: Options,
         stored: Option<Arc<[Stored]>>,
     ) -> Result<Self, QuestionError> {
+        let created = Instant::now();
         question.walks = Some(Question::EXHAUSTIVE);
         let least = registry.customize(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
         plan::pin(&mut question, &least);
@@ -332,6 +335,7 @@ impl<'a> Hunt<'a> {
             plan,
             options,
             wanted,
+            created,
             found: Mutex::default(),
             work: Mutex::new(work),
         })
@@ -371,7 +375,7 @@ impl<'a> Hunt<'a> {
 
     /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
     pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
-        let start = Instant::now();
+        let start = self.created;
         let has_found_wanted = self.watch(start, progress);
         if let Some(baseline) = self.baseline.as_ref().filter(|_| !has_found_wanted && self.work().cut.is_none()) {
             baseline.watch(start, &mut |line, _| progress(&format!("{line} in the baseline"), &[]));
@@ -398,7 +402,7 @@ impl<'a> Hunt<'a> {
             entry.counterexample = Some(steps);
         }
         let is_listed = has_found_wanted || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
-        let spent = sides().map(|side| side.work().spent).sum();
+        let spent: Duration = sides().map(|side| side.work().spent).sum();
         let cut = sides().find_map(|side| side.work().cut.clone());
         let failed_assertion = sides().find_map(|side| side.work().failed_assertion.clone());
         let coverage = {
@@ -422,7 +426,7 @@ impl<'a> Hunt<'a> {
             fail_on: self.options.fail_on,
             unconditional: self.question.unconditional,
             refuses_losses: self.options.refuses_losses,
-            seconds: self.options.effort.map_or(start.elapsed(), |_| spent).as_secs_f64(),
+            seconds: spent.as_secs_f64(),
             seed: self.options.seed,
             cut,
             failed_assertion,
@@ -431,6 +435,9 @@ impl<'a> Hunt<'a> {
         };
         if outcome.conclusion().exit_code() == 0 && !has_found_wanted {
             outcome.untested = self.untested(&outcome);
+        }
+        if outcome.effort.is_none() {
+            outcome.seconds = start.elapsed().as_secs_f64();
         }
         outcome
     }

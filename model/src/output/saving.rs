@@ -285,6 +285,7 @@ impl<'a> Checker<'a> {
             matrix_of: &|_| Ok(Matrix::default()),
             watcher: &|_| Box::new(Nothing),
             explains: 0,
+            start: Instant::now(),
         };
         let outcome = checker.run(plan).map_err(|error| error.to_string())?;
         if !outcome.report.cut {

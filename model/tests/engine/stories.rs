@@ -1,5 +1,7 @@
 //! Stories on the command line, and the explanation that the same steps get by every route.
 
+use serde_json::Value;
+
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
@@ -24,6 +26,23 @@ fn the_stories_of_the_kips_have_their_pinned_results_and_are_built_in() {
         expect(&folder, &format!("show KIP-{kip}"), 0, &[&format!("show stories/kip-{kip}\n")]);
     }
     expect(&folder, "check stories/kip-279 --rule KIP-279=applied", 1, &["expected \"fails\""]);
+}
+
+/// These inequalities hold at any speed, because each time is measured around the smaller ones.
+#[test]
+fn a_reported_time_includes_the_experiments_after_the_search() {
+    for question in ["stories/kip-320-consumer", "stories/kip-1251-fixed", "consumer/kip-320/lost-suffix", "KIP-1251"] {
+        let folder = Folder::new();
+        expect(&folder, &format!("check {question} --threads 1 --json r.json"), 0, &[]);
+        let (report, seconds) = (folder.report(), |line: &Value| line["seconds"].as_f64().expect("a time"));
+        let lines = report["verdicts"].as_array().expect("a list");
+        let (summaries, violations): (Vec<_>, Vec<_>) = lines.iter().partition(|line| line["engine"].is_string());
+        for violation in violations {
+            let own = summaries.iter().find(|summary| summary["configuration"] == violation["configuration"]);
+            assert!(seconds(own.expect("a summary")) > seconds(violation), "{question}: {report}");
+        }
+        assert!(seconds(&report) > summaries.into_iter().map(seconds).sum(), "{question}: {report}");
+    }
 }
 
 #[test]
