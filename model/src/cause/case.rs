@@ -1,5 +1,8 @@
 //! A violation with its configuration, and the experiments that make both smaller.
 
+use std::cell::RefCell;
+use std::collections::HashMap;
+
 use fencepost_core::engine::fair;
 use fencepost_core::engine::keys::{ANY_NAME, text};
 use fencepost_core::engine::limits::{Cut, Limits, Silent};
@@ -25,6 +28,18 @@ const LOWERING_STATES: u64 = 15_000;
 const SYMBOLIC_BEYOND_STATES: u64 = 1_000_000;
 /// A budget of `any` is lowered to a number up to this one. No key allows more.
 const MOST_BUDGET: u8 = 6;
+
+/// The searches in [`SEARCHED`] are forgotten beyond this number.
+const MOST_SEARCHES: usize = 2000;
+
+/// A configuration's name, the wanted property or `None` for all, and the limit of states.
+type Search = (String, Option<usize>, Option<u64>);
+
+thread_local! {
+    /// Many violations shrink to the same bounds, so their diagnoses repeat each other's searches. Each hunt diagnoses on a
+    /// thread of its own, so its counted work does not depend on what ran before it.
+    static SEARCHED: RefCell<HashMap<Search, Vec<Case>>> = RefCell::default();
+}
 
 #[derive(Clone)]
 pub(crate) struct Case {
@@ -142,7 +157,11 @@ impl<'a> Lab<'a> {
     /// The violation of the property that a search still finds after the repairs.
     pub(super) fn remaining<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> Option<Case> {
         let question = repaired(&case.question, repairs);
-        let Some(story) = self.story else { return self.searched(question, case.property, &self.limits) };
+        let Some(story) = self.story else {
+            let (question, limits) = (Question { walks: Some(Question::EXHAUSTIVE), ..question }, &self.limits);
+            let search = || Vec::from_iter(self.searched(question.clone(), case.property, limits));
+            return self.once(&question, Some(case.property), limits, &search).pop();
+        };
         let (question, script) = story.violation(self, &question, case.property)?;
         self.case(question, case.property, &script)
     }
@@ -190,13 +209,41 @@ impl<'a> Lab<'a> {
     }
 
     /// The shortest violation of each property that one search finds within `limits`.
-    pub(crate) fn violations(&self, question: &Question, limits: &Limits) -> Vec<Case> {
-        let Ok(Custom { subject, .. }) = self.registry.customize(question) else { return Vec::new() };
-        let Some(space) = subject.state_space() else { return Vec::new() };
-        let strategy = Strategy::Beyond(EXPERIMENT_STATES);
-        let survey = space.survey(&Request { strategy, ..Request::new(limits, &Silent) });
-        let case = |property| self.case(question.clone(), property, &subject.script(&survey.violation(property)?));
-        (0..subject.properties().len()).filter_map(case).collect()
+    pub(super) fn violations(&self, question: &Question, limits: &Limits) -> Vec<Case> {
+        let search = || {
+            let subject = self.registry.customize(question).ok()?.subject;
+            let strategy = Strategy::Beyond(EXPERIMENT_STATES);
+            let survey = subject.state_space()?.survey(&Request { strategy, ..Request::new(limits, &Silent) });
+            let case = |property| self.case(question.clone(), property, &subject.script(&survey.violation(property)?));
+            Some((0..subject.properties().len()).filter_map(case).collect())
+        };
+        self.once(question, None, limits, &|| search().unwrap_or_default())
+    }
+
+    /// The result of `search`, which runs only if this thread has not yet searched the configuration for `property`.
+    fn once(
+        &self,
+        question: &Question,
+        property: Option<usize>,
+        limits: &Limits,
+        search: &dyn Fn() -> Vec<Case>,
+    ) -> Vec<Case> {
+        let Ok(custom) = self.registry.customize(question) else { return Vec::new() };
+        let key = (custom.subject.name().to_owned(), property, limits.states);
+        if let Some(known) = SEARCHED.with_borrow(|searched| searched.get(&key).cloned()) {
+            // Another question can have led to this configuration.
+            return known.into_iter().filter_map(|case| self.moved(&case, question.clone())).collect();
+        }
+        let cases = search();
+        if limits.stopped().is_none() && limits.memory_bytes.is_none() {
+            SEARCHED.with_borrow_mut(|searched| {
+                if searched.len() >= MOST_SEARCHES {
+                    searched.clear();
+                }
+                searched.insert(key, cases.clone());
+            });
+        }
+        cases
     }
 
     /// Drops the steps and lowers the bounds that the violation does not need.
