@@ -21,4 +21,4 @@ faults:
   heartbeats: [heartbeats=1, heartbeats=2]
   late joins: [outside=1]
 fixed: [leader_epochs]
-prices: {successor_ns: 180, diagram_ns: 80, step_ns: 700, question_ns: 300000}
+prices: {successor_ns: 180, diagram_ns: 80, step_ns: 700, question_ns: 30000}

@@ -68,4 +68,4 @@ permits:
     when: after delete.retention.ms was lowered
     property: consumer-sees-deletion
     with: ["reader=read_committed:retention=2:offsets=4:rolls=3:clock=3", "reader=read_committed:retention=4:offsets=4:rolls=3:clock=5"]
-prices: {successor_ns: 600, diagram_ns: 80, step_ns: 1600, question_ns: 800000}
+prices: {successor_ns: 600, diagram_ns: 80, step_ns: 1600, question_ns: 80000}

@@ -42,4 +42,4 @@ permits:
     property: consumed-record-kept
     with: [metadata=2]
   recreations: *replaced
-prices: {successor_ns: 200, diagram_ns: 80, step_ns: 900, question_ns: 900000}
+prices: {successor_ns: 200, diagram_ns: 80, step_ns: 900, question_ns: 90000}

@@ -55,4 +55,4 @@ permits:
     when: after as many replicas as the minimum ISR lose records
     property: leader-has-acked
     with: ["crashes=2:stops=2", "crashes=3:stops=2"]
-prices: {successor_ns: 1200, diagram_ns: 80, step_ns: 2500, question_ns: 400000}
+prices: {successor_ns: 1200, diagram_ns: 80, step_ns: 2500, question_ns: 40000}

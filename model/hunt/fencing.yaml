@@ -39,4 +39,4 @@ off:
   other: a fail-over to another release
 more_events: "other=4.2"
 fixed: [settles]
-prices: {successor_ns: 180, diagram_ns: 80, step_ns: 1000, question_ns: 450000}
+prices: {successor_ns: 180, diagram_ns: 80, step_ns: 1000, question_ns: 45000}

@@ -32,4 +32,4 @@ permits:
     when: after an unclean election
     property: committed-value-kept
     with: ["elections=1:shrinks=1"]
-prices: {successor_ns: 1100, diagram_ns: 80, step_ns: 3000, question_ns: 400000}
+prices: {successor_ns: 1100, diagram_ns: 80, step_ns: 3000, question_ns: 40000}

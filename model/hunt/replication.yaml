@@ -53,4 +53,4 @@ permits:
     when: after a crash that loses records
     property: no-acked-record-lost
     with: ["crashes=1,0,0,0:unfences=1:shrinks=1", "crashes=1:unfences=2:epochs=2", "crashes=1:unfences=2:shrinks=1:epochs=3"]
-prices: {successor_ns: 150, diagram_ns: 80, step_ns: 1800, question_ns: 700000}
+prices: {successor_ns: 150, diagram_ns: 80, step_ns: 1800, question_ns: 70000}

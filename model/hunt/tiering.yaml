@@ -32,4 +32,4 @@ off:
   unclean: unclean elections
 more_events: "unclean=true"
 fixed: []
-prices: {successor_ns: 1600, diagram_ns: 80, step_ns: 4000, question_ns: 450000}
+prices: {successor_ns: 1600, diagram_ns: 80, step_ns: 4000, question_ns: 45000}

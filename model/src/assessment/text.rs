@@ -174,7 +174,7 @@ fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec
     if !is_brief {
         for shipped in Shipped::all() {
             let variants = (shipped.variants)();
-            let [before, after] = [from, to].map(|release| closest(shipped.name, &variants, release));
+            let [before, after] = [from, to].map(|release| closest(shipped.name, variants, release));
             if let Some((before, after)) = before.zip(after).filter(|(before, after)| before.name != after.name) {
                 changes += &paragraph(&format!("{}, in {from}: {}", shipped.name, before.summary));
                 changes += &paragraph(&format!("{}, in {to}: {}", shipped.name, after.summary));

@@ -212,12 +212,12 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
 }
 
 /// The rules of the latest Kafka release, and those of the fixed variant.
-fn kafka_and_fixed(custom: &Custom) -> Option<[serde_json::Value; 2]> {
+fn kafka_and_fixed(custom: &Custom) -> Option<[&'static serde_json::Value; 2]> {
     let shipped = Shipped::named(custom.model())?;
     let variants = (shipped.variants)();
     let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
-    let kafka = closest(shipped.name, &variants, KafkaRelease::latest()).unwrap_or(fixed);
-    Some([kafka.rules.clone(), fixed.rules.clone()])
+    let kafka = closest(shipped.name, variants, KafkaRelease::latest()).unwrap_or(fixed);
+    Some([&kafka.rules, &fixed.rules])
 }
 
 impl Repair {

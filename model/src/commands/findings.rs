@@ -241,7 +241,7 @@ fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About
             given.bounds.extend(own);
         }
         Some((_, Err(allowed))) => return invalid(&allowed),
-        None if !bounds.is_empty() => return invalid(&bounds[0].1.allowed),
+        None if !bounds.is_empty() => return invalid(&bounds[0].1.allowed()),
         None => {
             let of_models =
                 keys.iter().flat_map(|(_, key)| [Some(key.name.as_str()), key.kafka_name.map(|(name, _)| name)]);
@@ -277,7 +277,8 @@ fn idle_switch(name: &str, value: &str, bounds: &[Bound]) -> Option<String> {
 
 /// Real settings exceed the models' ranges, so any number will do where a number does.
 fn is_plausible(key: &About, value: &str) -> bool {
-    let words = key.allowed.split([' ', ',']);
+    let allowed = key.allowed();
+    let words = allowed.split([' ', ',']);
     let is_number = |text: &str| text.parse::<u64>().is_ok();
     value.split(',').all(|item| {
         item == "none" && !key.value.is_boolean() && !key.value.is_number()

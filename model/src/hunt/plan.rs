@@ -175,7 +175,7 @@ impl Plan {
     /// For a protocol without a file: every number rises, and every choice takes its other values.
     fn of_keys(keys: &[About]) -> Self {
         let mut faults = IndexMap::new();
-        for About { name, schema, value, .. } in keys {
+        for (About { name, value, .. }, schema) in keys.iter().map(|key| (key, key.schema())) {
             let set = |value: &Value| Change(vec![(name.clone(), text(value))]);
             if let Some((now, most)) = value.as_u64().zip(schema["maximum"].as_u64()) {
                 faults.insert(name.clone(), (now + 1..=most).map(|number| set(&number.into())).collect());

@@ -97,10 +97,10 @@ fn rules(given: &Question, custom: &Custom, start: &Custom) -> String {
     out
 }
 
-fn help(About { kafka_name, help, allowed, .. }: &About) -> String {
+fn help(key @ About { kafka_name, help, .. }: &About) -> String {
     let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
     // A rule's help is its doc comment, which can have several lines.
-    format!("  # {}. Allowed: {allowed}.{kafka}\n", help.replace('\n', " "))
+    format!("  # {}. Allowed: {}.{kafka}\n", help.replace('\n', " "), key.allowed())
 }
 
 /// A key as the user has given it. The value is quoted if YAML would read it as something else.

@@ -95,7 +95,7 @@ fn name_pattern<'a>(bugs: impl Iterator<Item = &'a Fix>) -> Option<String> {
 fn key_schemas(keys: &[About]) -> Map<String, Value> {
     let mut schemas = Map::new();
     for key in keys {
-        schemas.entry(&key.name).or_insert(key.schema.clone())["description"] = json!(key.help);
+        schemas.entry(&key.name).or_insert(key.schema())["description"] = json!(key.help);
         if let Some((name, _)) = key.kafka_name {
             schemas.insert(name.to_owned(), json!({"description": format!("Kafka's name for {}", key.name)}));
         }

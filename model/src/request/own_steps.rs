@@ -110,9 +110,7 @@ fn allowing_bounds(subject: &dyn Subject, path: &Indices, wanted: &str, registry
 
 /// The values of a key that allow a little more.
 fn wider(key: &About) -> Vec<String> {
-    let options = |schema: &Value| {
-        schema["enum"].as_array().into_iter().flatten().take(MOST_OPTIONS).cloned().collect::<Vec<_>>()
-    };
+    let schema = key.schema();
     let raise = |value: &Value| Value::from(value.as_u64().unwrap_or(0) + 1);
     let values: Vec<Value> = match &key.value {
         // Another initial state would give the earlier steps another meaning.
@@ -122,11 +120,13 @@ fn wider(key: &About) -> Vec<String> {
             .collect(),
         Value::Array(members) => {
             // Of a long list of positions, the named ones come last.
-            let all = key.schema["items"]["enum"].as_array().into_iter().flatten().rev().take(MOST_OPTIONS);
+            let all = schema["items"]["enum"].as_array().into_iter().flatten().rev().take(MOST_OPTIONS);
             all.map(|new| members.iter().chain([new]).cloned().collect()).collect()
         }
-        _ if key.schema["enum"].is_array() => options(&key.schema),
-        number => vec![raise(number)],
+        number => match schema["enum"].as_array() {
+            Some(options) => options.iter().take(MOST_OPTIONS).cloned().collect(),
+            None => vec![raise(number)],
+        },
     };
     values.iter().filter(|value| **value != key.value).map(text).collect()
 }

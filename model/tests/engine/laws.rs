@@ -17,8 +17,7 @@ use crate::questions::{expect, read};
 /// Calls `test` for each model that has fixes, with the names of its variants and of the releases at which a bug starts or ends.
 fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Fix])) {
     for model in Shipped::all() {
-        let family =
-            Family { models: &[model.name], variants: &(model.variants)(), fixed: model.fixed, fixes: fixes() };
+        let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: fixes() };
         let releases =
             history().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).map(ToString::to_string);
         let mut names: Vec<_> = releases.chain(family.variants.iter().map(|variant| variant.name.to_owned())).collect();
@@ -96,7 +95,7 @@ fn a_release_that_fixes_a_finding_leaves_the_older_ones_unchanged() {
     let (model, known) = (Shipped::named("replication").expect("a model"), Fix::named(fixes(), "lost-ack")[0]);
     let fixed = Vec::from_iter(KafkaRelease::named("4.3.1"));
     let invented = vec![Fix { fixed, rules: known.rules.clone(), aliases: Vec::new(), ..*known }].leak();
-    let family = Family { models: &[model.name], variants: &(model.variants)(), fixed: model.fixed, fixes: invented };
+    let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: invented };
     let has_fix = ["3.9", "4.3.0", "4.3.1", "4.4"].map(|name| family.design(name).expect("a design").has(known));
     assert_eq!(has_fix, [false, false, true, true]);
 }

@@ -39,7 +39,7 @@ fn random_bounds(name: &str, random: &mut Random, registry: &Registry) -> Option
         let is_on = *random.pick(&[true, true, false]);
         let chosen: Vec<_> = keys.iter().filter(|key| !is_on || key.value.as_u64().is_some_and(|it| it > 0)).collect();
         let key = random.pick(&chosen);
-        let value = match (&key.value, key.schema["enum"].as_array()) {
+        let value = match (&key.value, key.schema()["enum"].as_array()) {
             (_, Some(values)) => random.pick(values).clone(),
             (Value::Bool(value), _) => json!(!value),
             (value, _) => json!(random.choose(usize::try_from(value.as_u64().unwrap_or(0)).expect("small") + 2)),

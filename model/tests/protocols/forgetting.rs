@@ -33,7 +33,8 @@ fn question(model: &str, (base, has_mutant): (Index, bool), changes: &[Change]) 
         REGISTRY.subjects().filter(|one| one.walks().is_none()).map(|one| one.name()).filter(fits).collect();
     changes.iter().fold(custom(names[base.index(names.len())]).expect("it is registered"), |current, (key, value)| {
         let key = key.get(&current.bounds);
-        let schema = key.schema.get("anyOf").map_or(&key.schema, |options| &options[0]);
+        let schema = key.schema();
+        let schema = schema.get("anyOf").map_or(&schema, |options| &options[0]);
         let options = schema.get("items").unwrap_or(schema)["enum"].as_array();
         let value = options.map_or_else(|| value.index(4).to_string(), |options| text(value.get(options)));
         custom(&format!("{}:{}={value}", current.subject.name(), key.name)).unwrap_or(current)

@@ -36,7 +36,7 @@ fn check(base: &str, changes: &[Change], seed: u64) {
     let mut current = custom(base).expect(base);
     for &(key, pick, wild) in changes {
         let at = key.index(current.bounds.len());
-        let value = candidate(&current.bounds[at].schema, pick, wild);
+        let value = candidate(&current.bounds[at].schema(), pick, wild);
         let name = format!("{}:{}={value}", current.subject.name(), current.bounds[at].name);
         if let Ok(changed) = custom(&name) {
             assert!(text(&changed.bounds[at].value).split(',').all(|stored| stored == value), "{name}");

@@ -1,7 +1,11 @@
 //! The bounds that users can change. Each is a *key*: a named setting with its allowed values.
+//!
+//! Every experiment that names a cause lists all keys of its model. So a key keeps its allowed values as plain data, and puts
+//! them into words or into a schema only on request.
 
 use std::fmt::Display;
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 
@@ -28,14 +32,77 @@ pub struct About {
     pub name: String,
     pub kafka_name: Option<(&'static str, Translate)>,
     pub help: String,
-    pub allowed: String,
-    pub schema: Value,
+    domain: Domain,
+    /// Replaces the words for a domain that is too long to list.
+    summary: Option<&'static str>,
     /// The bound's value at the time when this description was created.
     pub value: Value,
     pub(crate) faults: Vec<Fault>,
 }
 
+/// The values that a key allows.
+#[derive(Clone)]
+enum Domain {
+    Flag,
+    Number(RangeInclusive<u8>),
+    /// A number, or `any`.
+    Budget(RangeInclusive<u8>),
+    /// A number, or `none`.
+    Optional(RangeInclusive<u8>),
+    Choice(Arc<[Value]>),
+    Subset(&'static [&'static str]),
+    /// The numbers, and the most brokers.
+    PerBroker(RangeInclusive<u8>, usize),
+}
+
 impl About {
+    /// The allowed values in words.
+    #[must_use]
+    pub fn allowed(&self) -> String {
+        if let Some(summary) = self.summary {
+            return summary.to_owned();
+        }
+        match &self.domain {
+            Domain::Flag => "true, false".to_owned(),
+            Domain::Number(range) => words(range),
+            Domain::Budget(range) => format!("{}, or {ANY_NAME}", words(range)),
+            Domain::Optional(range) => format!("{}, or none", words(range)),
+            Domain::Choice(options) => options.iter().map(text).collect::<Vec<_>>().join(", "),
+            Domain::Subset(members) => format!("a list of {}", members.join(", ")),
+            Domain::PerBroker(range, brokers) => {
+                format!("{} for every broker, or a list of up to {brokers} that starts with A's", words(range))
+            }
+        }
+    }
+
+    /// The JSON schema of the allowed values.
+    #[must_use]
+    pub fn schema(&self) -> Value {
+        let integer =
+            |range: &RangeInclusive<u8>| json!({"type": "integer", "minimum": range.start(), "maximum": range.end()});
+        match &self.domain {
+            Domain::Flag => json!({"enum": [true, false]}),
+            Domain::Number(range) => integer(range),
+            Domain::Budget(range) => {
+                let mut schema = integer(range);
+                (schema["type"], schema["pattern"]) = (json!(["integer", "string"]), json!("^any$"));
+                schema
+            }
+            Domain::Optional(range) => json!({"anyOf": [integer(range), {"enum": ["none", null]}]}),
+            Domain::Choice(options) => json!({"enum": options[..]}),
+            Domain::Subset(members) => json!({"type": "array", "items": {"enum": members}}),
+            Domain::PerBroker(range, brokers) => {
+                let list = json!({"type": "array", "items": integer(range), "minItems": 1, "maxItems": brokers});
+                json!({"anyOf": [integer(range), list]})
+            }
+        }
+    }
+
+    /// The options of a [`Key::choice`]. Other keys have none.
+    pub(crate) fn options(&self) -> &[Value] {
+        if let Domain::Choice(options) = &self.domain { options } else { &[] }
+    }
+
     /// True if `name` is this key's own name or Kafka's, in any letter case and with `-` for `_`.
     #[must_use]
     pub fn is_named(&self, name: &str) -> bool {
@@ -71,7 +138,13 @@ pub fn text(value: &Value) -> String {
 /// False for 0, `false`, `none`, and a list that has nothing else.
 #[must_use]
 pub fn is_on(value: &Value) -> bool {
-    !text(value).split(',').all(|part| matches!(part, "0" | "false" | "none"))
+    match value {
+        Value::Null => false,
+        Value::Bool(is_on) => *is_on,
+        Value::Number(number) => number.as_u64() != Some(0),
+        Value::Array(items) => items.iter().any(is_on),
+        other => !text(other).split(',').all(|part| matches!(part, "0" | "false" | "none")),
+    }
 }
 
 fn items(text: &str) -> impl Iterator<Item = &str> {
@@ -79,52 +152,57 @@ fn items(text: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(move |_| !matches!(list, "" | "none"))
 }
 
-fn position(names: &[impl AsRef<str>], text: &str) -> Option<usize> {
-    names.iter().position(|name| name.as_ref().eq_ignore_ascii_case(text))
+fn words(range: &RangeInclusive<u8>) -> String {
+    format!("{} to {}", range.start(), range.end())
 }
 
-fn integers(range: &RangeInclusive<u8>) -> (String, Value) {
-    let (least, most) = (range.start(), range.end());
-    (format!("{least} to {most}"), json!({"type": "integer", "minimum": least, "maximum": most}))
+fn number_in(range: &RangeInclusive<u8>, text: &str) -> Option<u8> {
+    text.parse().ok().filter(|number| range.contains(number))
+}
+
+/// True if a user's text means this option.
+fn is_written(option: &Value, given: &str) -> bool {
+    option.as_str().map_or_else(|| text(option).eq_ignore_ascii_case(given), |name| name.eq_ignore_ascii_case(given))
 }
 
 impl<'a> Key<'a> {
-    fn new(name: &str, help: &str, (allowed, schema): (String, Value), value: Value, store: Store<'a>) -> Self {
+    fn new(name: &str, help: &str, domain: Domain, value: Value, store: Store<'a>) -> Self {
         let (name, help) = (name.to_owned(), help.to_owned());
-        Self { about: About { name, kafka_name: None, help, allowed, schema, value, faults: Vec::new() }, store }
+        Self { about: About { name, kafka_name: None, help, domain, summary: None, value, faults: Vec::new() }, store }
     }
 
     /// A number in `range`. `help` describes it in `--print-config`.
     pub fn number(name: &str, field: &'a mut u8, range: RangeInclusive<u8>, help: &str) -> Self {
-        let (allowed, value) = (integers(&range), json!(*field));
-        let store = move |text: &str| text.parse().ok().filter(|new| range.contains(new)).map(|new| *field = new);
-        Self::new(name, help, allowed, value, Box::new(store))
+        let (domain, value) = (Domain::Number(range.clone()), Value::from(*field));
+        let store = move |text: &str| number_in(&range, text).map(|new| *field = new);
+        Self::new(name, help, domain, value, Box::new(store))
     }
 
     /// A number of faults up to `most`, or `any`, which is stored as [`ANY`].
     pub(crate) fn budget(name: &str, field: &'a mut u8, most: u8, help: &str) -> Self {
-        let (range, mut schema) = integers(&(0..=most));
-        (schema["type"], schema["pattern"]) = (json!(["integer", "string"]), json!("^any$"));
-        let value = if *field == ANY { json!(ANY_NAME) } else { json!(*field) };
+        let value = if *field == ANY { Value::from(ANY_NAME) } else { Value::from(*field) };
         let store = move |text: &str| {
             let unlimited = text.eq_ignore_ascii_case(ANY_NAME).then_some(ANY);
-            unlimited.or(text.parse().ok().filter(|new| *new <= most)).map(|new| *field = new)
+            unlimited.or(number_in(&(0..=most), text)).map(|new| *field = new)
         };
-        Self::new(name, help, (format!("{range}, or {ANY_NAME}"), schema), value, Box::new(store))
+        Self::new(name, help, Domain::Budget(0..=most), value, Box::new(store))
     }
 
+    /// A number in `range`, or `none`.
     pub(crate) fn optional(name: &str, field: &'a mut Option<u8>, range: RangeInclusive<u8>, help: &str) -> Self {
-        let (allowed, schema) = integers(&range);
-        let numbers = range.map(|number| (json!(number), Some(number)));
-        let mut key = Self::choice(name, field, numbers.chain([(json!("none"), None)]), help);
-        key.about.allowed = format!("{allowed}, or none");
-        key.about.schema = json!({"anyOf": [schema, {"enum": ["none", null]}]});
-        key
+        let (domain, value) = (Domain::Optional(range.clone()), field.map_or_else(|| Value::from("none"), Value::from));
+        let store = move |text: &str| {
+            *field = if text.eq_ignore_ascii_case("none") { None } else { Some(number_in(&range, text)?) };
+            Some(())
+        };
+        Self::new(name, help, domain, value, Box::new(store))
     }
 
     /// `true` or `false`.
     pub fn flag(name: &str, field: &'a mut bool, help: &str) -> Self {
-        Self::choice(name, field, [(true, true), (false, false)], help)
+        let value = Value::from(*field);
+        let store = move |text: &str| text.to_ascii_lowercase().parse().ok().map(|new| *field = new);
+        Self::new(name, help, Domain::Flag, value, Box::new(store))
     }
 
     /// One of `options`, each of which is a name and the value that it stands for.
@@ -139,17 +217,26 @@ impl<'a> Key<'a> {
     ) -> Self {
         let (shown, values): (Vec<Value>, Vec<T>) =
             options.into_iter().map(|(shown, value)| (shown.into(), value)).unzip();
-        let names: Vec<String> = shown.iter().map(text).collect();
         let current = values.iter().position(|value| value == field).expect("the current value is an option");
-        let allowed = (names.join(", "), json!({"enum": shown}));
-        let store = move |text: &str| position(&names, text).map(|at| *field = values[at].clone());
-        Self::new(name, help, allowed, shown[current].clone(), Box::new(store))
+        Self::indexed(name, current, shown.into(), help, move |at| *field = values[at].clone())
+    }
+
+    /// Like [`Self::choice`], for options that are built once. `store` receives the position of one.
+    pub(crate) fn indexed(
+        name: &str,
+        current: usize,
+        options: Arc<[Value]>,
+        help: &str,
+        mut store: impl FnMut(usize) + 'a,
+    ) -> Self {
+        let (domain, value) = (Domain::Choice(Arc::clone(&options)), options[current].clone());
+        let store = move |text: &str| options.iter().position(|option| is_written(option, text)).map(&mut store);
+        Self::new(name, help, domain, value, Box::new(store))
     }
 
     /// A set of names, stored as one bit each.
     pub(crate) fn set(name: &str, field: &'a mut u8, members: &'static [&str], help: &str) -> Self {
         let chosen = (0..members.len()).filter(|at| *field >> at & 1 == 1).collect::<Vec<_>>();
-        let members = members.iter().map(ToString::to_string).collect();
         Self::subset(name, &chosen, members, help, |chosen| *field = chosen.iter().map(|at| 1 << at).sum())
     }
 
@@ -157,45 +244,39 @@ impl<'a> Key<'a> {
     pub(crate) fn subset(
         name: &str,
         chosen: &[usize],
-        members: Vec<String>,
+        members: &'static [&str],
         help: &str,
         mut store: impl FnMut(&[usize]) + 'a,
     ) -> Self {
-        let value = chosen.iter().map(|at| members[*at].clone()).collect();
-        let allowed =
-            (format!("a list of {}", members.join(", ")), json!({"type": "array", "items": {"enum": members}}));
+        let value = chosen.iter().map(|at| members[*at]).collect();
         let store = move |text: &str| {
-            let mut chosen = items(text).map(|item| position(&members, item)).collect::<Option<Vec<_>>>()?;
+            let position = |item: &str| members.iter().position(|member| member.eq_ignore_ascii_case(item));
+            let mut chosen = items(text).map(position).collect::<Option<Vec<_>>>()?;
             chosen.sort_unstable();
             chosen.dedup();
             store(&chosen);
             Some(())
         };
-        Self::new(name, help, allowed, value, Box::new(store))
+        Self::new(name, help, Domain::Subset(members), value, Box::new(store))
     }
 
     /// One number per broker. A single number applies to all; a longer list is padded with zeros.
     pub(crate) fn per_broker(name: &str, field: &'a mut [u8], most: u8, help: &str) -> Self {
-        let ((range, number), value) = (integers(&(0..=most)), json!(field));
-        let list = json!({"type": "array", "items": number, "minItems": 1, "maxItems": field.len()});
-        let allowed = (
-            format!("{range} for every broker, or a list of up to {} that starts with A's", field.len()),
-            json!({"anyOf": [number, list]}),
-        );
+        let (domain, value) = (Domain::PerBroker(0..=most, field.len()), Value::from(&*field));
         let store = move |text: &str| {
-            let numbers = items(text).map(|item| item.parse().ok().filter(|number| *number <= most));
+            let numbers = items(text).map(|item| number_in(&(0..=most), item));
             let numbers =
                 numbers.collect::<Option<Vec<u8>>>().filter(|list| (1..=field.len()).contains(&list.len()))?;
             field.fill(if numbers.len() == 1 && !text.starts_with('[') { numbers[0] } else { 0 });
             field[..numbers.len()].copy_from_slice(&numbers);
             Some(())
         };
-        Self::new(name, help, allowed, value, Box::new(store))
+        Self::new(name, help, domain, value, Box::new(store))
     }
 
     /// Replaces a long list of allowed values by a description.
-    pub(crate) fn allowing(mut self, allowed: &str) -> Self {
-        allowed.clone_into(&mut self.about.allowed);
+    pub(crate) fn allowing(mut self, summary: &'static str) -> Self {
+        self.about.summary = Some(summary);
         self
     }
 
@@ -242,7 +323,7 @@ impl<'a> Key<'a> {
 
 /// Checks that `value`, which is computed from several bounds, lies in `range`.
 pub(crate) fn within(what: impl Display, value: u8, range: RangeInclusive<u8>) -> Result<(), String> {
-    require(range.contains(&value), format_args!("{what} is {value}; allowed: {}", integers(&range).0))
+    require(range.contains(&value), format_args!("{what} is {value}; allowed: {}", words(&range)))
 }
 
 pub(crate) fn require(condition: bool, problem: impl Display) -> Result<(), String> {

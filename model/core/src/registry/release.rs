@@ -51,14 +51,32 @@ pub(super) fn has_effect(bug: &Bug, bounds: &[About]) -> bool {
     terms::meet(&bug.only_with, &|name| bounds.iter().find(|key| key.name == name).map(|key| text(&key.value)))
 }
 
-/// A warning for each fix that `rules` apply or undo, and that can have no effect. The designs are those before and after
-/// the rules.
+/// A fix that a question applies or undoes, and that may have no effect.
+pub(super) struct IdleFix {
+    /// As in "applying KIP-101".
+    change: String,
+    /// Its bug, if that has an effect only within some bounds.
+    bug: Option<&'static Bug>,
+    /// Why it has no effect within any bounds.
+    reason: Option<&'static str>,
+}
+
+impl IdleFix {
+    /// `None` if the change has an effect within `bounds`.
+    pub(super) fn warning(&self, bounds: &[About]) -> Option<String> {
+        match self.bug.filter(|bug| !has_effect(bug, bounds)) {
+            Some(bug) => Some(format!("{} has an effect only in bounds with `{}`", self.change, bug.only_with)),
+            None => Some(format!("{} has no effect, because {}", self.change, self.reason?)),
+        }
+    }
+}
+
+/// The fixes that `rules` apply or undo. The designs are those before and after the rules.
 pub(super) fn idle_fixes(
     family: &Family<'_>,
     rules: &[(String, String)],
     [start, design]: [&Design; 2],
-    bounds: &[About],
-) -> Vec<String> {
+) -> Vec<IdleFix> {
     let is_moved = |fix: &Fix| start.has(fix) != design.has(fix);
     let mut repeated = Vec::new();
     for (index, (name, value)) in rules.iter().enumerate() {
@@ -70,19 +88,22 @@ pub(super) fn idle_fixes(
             repeated.extend(fixes.iter().map(|fix| fix.name));
         }
     }
-    let warning = |fix: &Fix| {
+    let idle = |fix: &Fix| {
         let is_left_out = |bug: &Bug| start.release.is_some_and(|release| !bug.is_modelled_in(release));
-        let reason = match fix.planted() {
-            Some(bug) if is_left_out(bug) => "has no effect, because the model of this release leaves that bug out",
-            Some(bug) if !has_effect(bug, bounds) => &format!("has an effect only in bounds with `{}`", bug.only_with),
-            _ if is_moved(fix) => return None,
-            _ if design.has(fix) => "has no effect, because the design already has that fix",
-            _ => "has no effect, because the design lacks that fix",
+        let (bug, reason) = match fix.planted() {
+            Some(bug) if is_left_out(bug) => (None, Some("the model of this release leaves that bug out")),
+            bug if is_moved(fix) => (bug, None),
+            bug if design.has(fix) => (bug, Some("the design already has that fix")),
+            bug => (bug, Some("the design lacks that fix")),
         };
-        Some(format!("{} {} {reason}", if design.has(fix) { "applying" } else { "undoing" }, fix.name))
+        IdleFix {
+            change: format!("{} {}", if design.has(fix) { "applying" } else { "undoing" }, fix.name),
+            bug,
+            reason,
+        }
     };
     let is_asked = |fix: &&Fix| !rules.is_empty() && (repeated.contains(&fix.name) || is_moved(fix));
-    family.own_fixes().filter(is_asked).filter_map(warning).collect()
+    family.own_fixes().filter(is_asked).map(idle).collect()
 }
 
 /// The rule that switches the bug's mutant.
@@ -145,7 +166,7 @@ impl Release {
     pub fn of(protocol: &str, name: &str) -> Option<Self> {
         let shipped = Shipped::named(protocol)?;
         let family =
-            Family { models: &[protocol], variants: &(shipped.variants)(), fixed: shipped.fixed, fixes: fixes() };
+            Family { models: &[protocol], variants: (shipped.variants)(), fixed: shipped.fixed, fixes: fixes() };
         Self::new(shipped.name, &start(&family, name, None)?)
     }
 
@@ -165,9 +186,9 @@ impl Release {
         self.bugs.iter().map(|bug| (bug.key(), FIXED.to_owned())).collect()
     }
 
-    /// What a report must say about this release, in one paragraph. `None` if the variant models it faithfully.
+    /// `None` if the variant models the release faithfully.
     /// The question has applied the fixes of the bugs in `removed`.
-    pub(super) fn assumptions(&self, bounds: &[About], removed: &[&Bug]) -> Option<String> {
+    pub(super) fn assumptions(&self, removed: &[&Bug]) -> Option<Assumptions> {
         let (version, protocol) = (self.version, self.protocol);
         let bugs = || version.bugs().filter(|bug| bug.protocol == protocol && !bug.fixed.is_empty());
         let is_modelled = |bug: &Bug| !bug.rules.is_empty() || self.bugs.contains(&bug) && bug.is_modelled_in(version);
@@ -176,27 +197,48 @@ impl Release {
             let ids = ids.map(|bug| bug.id.as_str());
             Some(ids.collect::<Vec<_>>().join(", ")).filter(|ids| !ids.is_empty())
         };
-        let mut sentences =
-            Vec::from_iter(ids(true).map(|ids| format!("It has these bugs that Kafka fixed later: {ids}.")));
-        sentences.extend(ids(false).map(|ids| format!("This run leaves out: {ids}.")));
-        for feature in version.missing_features() {
-            let Some((key, off)) = feature.without(protocol).next() else { continue };
-            let (title, id) = (&feature.title, &feature.id);
-            sentences.push(match bounds.iter().find(|bound| bound.name == key).map(|bound| text(&bound.value)) {
-                Some(value) if value != off => format!("It lacks {title} ({id}), although you set {key}={value}."),
-                Some(_) => format!("It lacks {title} ({id}), so {key}={off}."),
-                None => format!("It lacks {title} ({id})."),
+        let mut first =
+            vec![format!("The {protocol} model of Kafka {version} starts from the variant {}.", self.variant)];
+        first.extend(ids(true).map(|ids| format!("It has these bugs that Kafka fixed later: {ids}.")));
+        first.extend(ids(false).map(|ids| format!("This run leaves out: {ids}.")));
+        let missing = version.missing_features().filter_map(|feature| {
+            let (key, off) = feature.without(protocol).next()?;
+            Some([format!("It lacks {} ({})", feature.title, feature.id), key.to_owned(), off.to_owned()])
+        });
+        let (missing, last): (Vec<_>, Vec<_>) = (missing.collect(), version.assumptions(protocol).collect());
+        (first.len() + missing.len() + last.len() > 1).then(|| Assumptions { first: first.join(" "), missing, last })
+    }
+}
+
+/// What a report must say about a release.
+pub(super) struct Assumptions {
+    first: String,
+    /// For each feature that it lacks: the start of a sentence, the feature's key, and the value that switches it off.
+    missing: Vec<[String; 3]>,
+    last: Vec<&'static str>,
+}
+
+impl Assumptions {
+    /// The paragraph for a question with these bounds.
+    pub(super) fn within(&self, bounds: &[About]) -> String {
+        let mut sentences = vec![self.first.clone()];
+        for [lacks, key, off] in &self.missing {
+            sentences.push(match bounds.iter().find(|bound| bound.name == *key).map(|bound| text(&bound.value)) {
+                Some(value) if value != *off => format!("{lacks}, although you set {key}={value}."),
+                Some(_) => format!("{lacks}, so {key}={off}."),
+                None => format!("{lacks}."),
             });
         }
-        sentences.extend(version.assumptions(protocol).map(str::to_owned));
-        let start = format!("The {protocol} model of Kafka {version} starts from the variant {}.", self.variant);
-        (!sentences.is_empty()).then(|| format!("{start} {}", sentences.join(" ")))
+        self.last.iter().fold(sentences.join(" "), |all, one| all + " " + one)
     }
 }
 
 /// For a key whose values are releases, returns the value that stands for the release `name`.
 pub(super) fn among_values(key: &About, name: &str) -> Option<String> {
-    let release = KafkaRelease::named(name)?;
-    let mut values = key.schema["enum"].as_array()?.iter().filter_map(serde_json::Value::as_str);
-    values.rfind(|value| KafkaRelease::named(value).is_some_and(|known| known <= release)).map(str::to_owned)
+    // Parsing a release is slow, and each starts with a digit.
+    let values = key.options().iter().filter_map(serde_json::Value::as_str);
+    let values = values.filter(|value| value.starts_with(|first: char| first.is_ascii_digit()));
+    let mut releases = values.filter_map(|value| Some((value, KafkaRelease::named(value)?))).peekable();
+    let release = releases.peek().and_then(|_| KafkaRelease::named(name))?;
+    releases.rfind(|(_, known)| *known <= release).map(|(value, _)| value.to_owned())
 }

@@ -15,7 +15,7 @@ use crate::findings::Finding;
 pub fn variant_of_release(protocol: &str, name: &str) -> Option<&'static str> {
     let variants = (Shipped::named(protocol)?.variants)();
     let named = variants.iter().find(|variant| variant.name == name);
-    Some(named.or_else(|| closest(protocol, &variants, KafkaRelease::named(name)?))?.name)
+    Some(named.or_else(|| closest(protocol, variants, KafkaRelease::named(name)?))?.name)
 }
 
 /// What a glob selects.

@@ -9,7 +9,8 @@ use fencepost_fixtures::trace::Origin;
 use stateright::{Model, Property as Always};
 use timely::worker::Worker;
 
-use super::custom::{self, Custom, Question, QuestionError};
+use super::changes::{about, append_changes, apply_bounds, apply_rules};
+use super::custom::{Custom, Question, QuestionError};
 use super::own_question::{self, Wanted};
 use super::registration::Registration;
 use super::subject::{Property, RenderError, Subject};
@@ -413,9 +414,11 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {
         let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
-        custom::apply(question, &mut protocol.adjustable(), &mut [])?;
-        let bounds = custom::about(protocol.adjustable());
-        custom::append_changes(&mut name, "", &custom::about(self.0.protocol.clone().adjustable()), &bounds);
+        let before = about(protocol.adjustable());
+        apply_bounds(&question.base, &question.bounds, &mut protocol.adjustable(), &[])?;
+        apply_rules(&question.base, &question.rules, &mut [], &before)?;
+        let bounds = about(protocol.adjustable());
+        append_changes(&mut name, &before, &bounds);
         let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
         let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
         let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1.clone()));

@@ -10,10 +10,10 @@ use crate::engine::keys::Key;
 use crate::engine::protocol::{Configuration, Exported};
 
 pub trait Tunable: Exported {
-    type Bounds;
+    type Bounds: Clone;
     type Mutant: Copy;
     /// The protocol's rules, as a struct of flags and enums. Its JSON schema defines the names that `--rule` accepts.
-    type Rules: DeserializeOwned + JsonSchema;
+    type Rules: Clone + DeserializeOwned + JsonSchema;
 
     /// The fixed variant.
     const FIXED: &'static str;

@@ -13,7 +13,7 @@ use crate::protocols::tla::state::ROOM;
 use crate::protocols::tla::variants::{self, Mutation, Replication};
 
 /// An empty set of rules: unlike the other models, a TLA+ module has no rules that users can change separately.
-#[derive(Deserialize, JsonSchema)]
+#[derive(Clone, Deserialize, JsonSchema)]
 pub struct NoRules {}
 
 fn module(name: &'static str) -> Variant {

@@ -1,7 +1,9 @@
 //! The consumer bounds that users can change, and their limits.
 
+use std::sync::{Arc, LazyLock};
+
 use fencepost_fixtures::variants::ConsumerRules;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::engine::keys::{Key, only_existing_brokers, require, within};
 use crate::harness::consumer::events::Event;
@@ -119,18 +121,23 @@ impl Tunable for Consumer {
     }
 }
 
-fn positions() -> impl Iterator<Item = (String, (i8, i8))> {
-    let name = |offset: i8, epoch| {
-        if epoch < 0 { format!("offset-{offset}") } else { format!("offset-{offset}-epoch-{epoch}") }
-    };
-    (0..=8).flat_map(move |offset| (-1..=6).map(move |epoch| (name(offset, epoch), (offset, epoch))))
+/// Each offset with each leader epoch, or with -1 for none.
+fn positions() -> impl Iterator<Item = (i8, i8)> {
+    (0..=8).flat_map(|offset| (-1..=6).map(move |epoch| (offset, epoch)))
+}
+
+fn name_of((offset, epoch): (i8, i8)) -> String {
+    if epoch < 0 { format!("offset-{offset}") } else { format!("offset-{offset}-epoch-{epoch}") }
 }
 
 const POSITIONS: &str = "offset-N, offset-N-epoch-E (N up to 8, E up to 6)";
 
 fn position<'a>(name: &str, field: &'a mut Option<(i8, i8)>, help: &str) -> Key<'a> {
-    let options = positions().map(|(name, position)| (name, Some(position))).chain([("none".to_owned(), None)]);
-    Key::choice(name, field, options, help).allowing(&format!("none, {POSITIONS}"))
+    static OPTIONS: LazyLock<Arc<[Value]>> =
+        LazyLock::new(|| positions().map(name_of).chain(["none".to_owned()]).map(Value::from).collect());
+    static ALLOWED: LazyLock<String> = LazyLock::new(|| format!("none, {POSITIONS}"));
+    let current = positions().map(Some).chain([None]).position(|one| one == *field).expect("it is an option");
+    Key::indexed(name, current, Arc::clone(&OPTIONS), help, |at| *field = positions().nth(at)).allowing(&ALLOWED)
 }
 
 fn targets<'a>(name: &str, field: &'a mut &'static [Target], help: &str) -> Key<'a> {
@@ -144,14 +151,18 @@ fn targets<'a>(name: &str, field: &'a mut &'static [Target], help: &str) -> Key<
         ("found", Target::Found),
         ("nearest", Target::Nearest),
     ];
-    let target = |(offset, epoch)| if epoch < 0 { Target::Offset(offset) } else { Target::Pair(offset, epoch) };
-    let numbered = positions().map(|(name, position)| (target(position), name));
-    let mut options: Vec<_> = numbered.chain(NAMED.map(|(name, target)| (target, name.to_owned()))).collect();
-    // Timers must be listed in ascending order.
-    options.sort();
-    let (all, names): (Vec<_>, Vec<_>) = options.into_iter().unzip();
+    static OPTIONS: LazyLock<(Vec<Target>, Vec<&str>)> = LazyLock::new(|| {
+        let target = |(offset, epoch)| if epoch < 0 { Target::Offset(offset) } else { Target::Pair(offset, epoch) };
+        let numbered = positions().map(|position| (target(position), &*name_of(position).leak()));
+        let mut options: Vec<_> = numbered.chain(NAMED.map(|(name, target)| (target, name))).collect();
+        // Timers must be listed in ascending order.
+        options.sort_unstable();
+        options.into_iter().unzip()
+    });
+    static ALLOWED: LazyLock<String> =
+        LazyLock::new(|| format!("a list of {}, {POSITIONS}", NAMED.map(|(name, _)| name).join(", ")));
+    let (all, names) = &*OPTIONS;
     let chosen: Vec<_> = (0..all.len()).filter(|at| field.contains(&all[*at])).collect();
     let store = move |chosen: &[usize]| *field = chosen.iter().map(|at| all[*at]).collect::<Vec<_>>().leak();
-    let allowed = format!("a list of {}, {POSITIONS}", NAMED.map(|(name, _)| name).join(", "));
-    Key::subset(name, &chosen, names, help, store).allowing(&allowed)
+    Key::subset(name, &chosen, names, help, store).allowing(&ALLOWED)
 }
