@@ -91,7 +91,7 @@ fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
 
 #[test]
 fn a_hunt_without_a_violation_claims_only_what_it_searched() {
-    let words = ["no violation", "Only sampled", "Never enabled", "unclean elections", "says nothing"];
+    let words = ["no violation", "Only sampled", "Never enabled", "old message formats", "says nothing"];
     let text = hunt_briefly(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --verbose");
     assert!(words.iter().all(|word| text.contains(word)), "{text}");
 }
