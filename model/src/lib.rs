@@ -43,6 +43,8 @@ mod story;
 mod terminal;
 #[doc(hidden)]
 pub mod testing;
+#[doc(hidden)]
+pub mod traces;
 
 /// The command line of `fencepost-model`, for programs that run it with their own protocols.
 pub mod cli {

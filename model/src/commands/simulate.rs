@@ -8,6 +8,7 @@ use fencepost_fixtures::program::ignore_closed_pipe;
 
 use crate::error::CliError;
 use crate::request::overrides::{Overrides, optional_with_file};
+use crate::traces;
 
 /// Arguments of `simulate`.
 #[derive(Debug, Args)]
@@ -40,7 +41,7 @@ impl Arguments {
         let subject = registry.resolve(&self.overrides.name(&self.config, registry)?)?;
         let mut out = std::io::BufWriter::new(std::io::stdout().lock());
         for number in 0..self.count {
-            let document = subject.simulated(self.seed, number, self.depth as usize)?;
+            let document = traces::of(subject.as_ref()).simulated(self.seed, number, self.depth as usize)?;
             let text = document.to_yaml().map_err(|error| CliError::Invalid(error.message))?;
             let separator = if number > 0 { "---\n" } else { "" };
             let written = write!(out, "{separator}{text}");

@@ -14,6 +14,7 @@ use super::{
     Contained, ExportError, Made, Options, Report, chosen, chosen_cases, contained, file, files_of, gaps, known,
     seek_all, selects, to_yaml, with_covering_traces,
 };
+use crate::traces;
 
 /// Writes the traces of the goals. Without a filter, also removes its own files that no goal produces any more.
 ///
@@ -57,7 +58,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
 fn open<'a>(registry: &Registry, options: &'a Options) -> Result<OutputFolder<'a>, ExportError> {
     let directory = OutputFolder::open(&options.directory)?;
     for entry in &registry.protocols {
-        let (goals, cases) = (chosen(entry, &options.globs)?, entry.case_ids());
+        let (goals, cases) = (chosen(entry, &options.globs)?, traces::case_ids(entry));
         let cases = cases.iter().filter(|id| selects(&options.globs, id));
         for id in goals.iter().flat_map(|(goal, _)| goal.trace_ids()).chain(cases) {
             directory.check(&file(&options.directory, id))?;
@@ -106,9 +107,10 @@ fn export_protocol(
             report.contained += 1;
             continue;
         }
-        let mut documents = vec![(subject.trace(goal, path), Some((Arc::clone(subject), path.clone())))];
+        let mut documents =
+            vec![(traces::of(subject.as_ref()).trace(goal, path), Some((Arc::clone(subject), path.clone())))];
         if goal.twin.is_some() {
-            documents.push((subject.twin(goal, path), None));
+            documents.push((traces::of(subject.as_ref()).twin(goal, path), None));
         }
         for (document, from) in documents {
             match document {

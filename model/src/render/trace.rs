@@ -13,6 +13,7 @@ use fencepost_fixtures::variants::design::PRESENT;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use crate::route::{NamedBug, Violation};
+use crate::traces;
 
 /// An error from reading a stored trace or following its path in the model.
 #[derive(Debug, thiserror::Error)]
@@ -184,5 +185,5 @@ fn counterexample(named: &str, subject: &dyn Subject, path: &Indices, property: 
         rests_on: Vec::new(),
         twin: None,
     };
-    subject.trace(&goal, path)
+    traces::of(subject).trace(&goal, path)
 }

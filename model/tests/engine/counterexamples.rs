@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use fencepost_core::engine::protocol::Exported;
+use fencepost_core::engine::protocol::Catalogue;
 use fencepost_core::engine::simulate::random_path;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::protocols::{compaction, consumer, fencing, replication};
@@ -119,7 +119,7 @@ fn gallery_replaces_only_a_gallery() {
 /// stored ones.
 #[test]
 fn a_random_path_of_every_configuration_can_be_shown() {
-    fn check<P: Exported>(registry: &Registry) {
+    fn check<P: Catalogue>(registry: &Registry) {
         for (seed, configuration) in (0..).zip(P::configurations()) {
             let path = random_path(&configuration.protocol, seed, 0, 30);
             let subject = registry.find(&configuration.name).expect("a configuration");

@@ -56,7 +56,8 @@ fn a_lost_message_and_one_under_way_do_not_arrive_in_a_diagram() {
 fn the_seed_and_number_determine_a_random_behaviour() {
     let registry = registry();
     let subject = registry.find("toy/polite/three-asks").expect("a configuration");
-    let behaviour = |seed, number| subject.simulated(seed, number, 12).expect("a trace");
+    let behaviour =
+        |seed, number| fencepost_model::traces::of(subject.as_ref()).simulated(seed, number, 12).expect("a trace");
     assert_eq!(behaviour(7, 3), behaviour(7, 3));
     assert_ne!(behaviour(7, 3), behaviour(7, 4));
     assert_ne!(behaviour(7, 3), behaviour(8, 3));

@@ -3,7 +3,6 @@
 use fencepost_core::engine::protocol::{Exported as _, Protocol as _};
 use fencepost_core::engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_core::harness::compaction::configurations::{ORACLE, rules};
-use fencepost_core::harness::compaction::export;
 use fencepost_core::protocols::compaction::Compaction;
 use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
@@ -14,6 +13,7 @@ use fencepost_core::protocols::compaction::recovery::Moment;
 use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
+use fencepost_model::traces;
 use stateright::Model as _;
 
 const VALUE: Timer = Timer::Write { producer: 0, key: 0, tombstone: false };
@@ -68,9 +68,9 @@ impl Run {
         claims.filter(|claim| !(claim.holds)(&world, self.state())).map(|claim| claim.id).collect()
     }
 
-    fn trace(&self) -> export::Behaved {
+    fn trace(&self) -> traces::compaction::Behaved {
         let any = fencepost_fixtures::corpus::find("compaction/checkpoint-above-a-lost-end").unwrap();
-        match Compaction::trace(any.header().clone(), None, &self.world, &self.walk).unwrap() {
+        match traces::compaction::Traces::trace(any.header().clone(), None, &self.world, &self.walk).unwrap() {
             Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) => behaviour,
             other => panic!("not a compaction behaviour: {other:?}"),
         }
@@ -161,7 +161,11 @@ fn the_model_passes_the_traces_of_truncations_restarts_and_deleted_records() {
         else {
             panic!("{name} is not a compaction behaviour");
         };
-        assert_eq!(export::meets(&behaviour, rules(&header.variant).unwrap(), Bugs::default()), Ok(true), "{name}");
+        assert_eq!(
+            traces::compaction::meets(&behaviour, rules(&header.variant).unwrap(), Bugs::default()),
+            Ok(true),
+            "{name}"
+        );
     }
 }
 

@@ -3,13 +3,13 @@
 
 use fencepost_core::engine::protocol::Exported;
 use fencepost_core::engine::world::World;
-use fencepost_core::harness::consumer::export::steps::{Choice, Rendering};
-use fencepost_core::protocols::consumer::Consumer;
 use fencepost_core::protocols::consumer::bounds::{Bounds, Commits, Start};
 use fencepost_core::protocols::consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
 use fencepost_fixtures::trace::Trace;
 use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::{Document, corpus};
+use fencepost_model::traces::consumer::Traces;
+use fencepost_model::traces::consumer::steps::{Choice, Rendering};
 use stateright::Model;
 
 /// Broker A has two records, which the consumer has read. Brokers B and C have only the first.
@@ -83,7 +83,7 @@ fn assert_gives(id: &str, variant: &'static str, bounds: Bounds, script: &str) {
     let written = corpus::find(&id).expect("a written trace");
     let configuration = format!("consumer/{variant}/script");
     let origin = Origin::Simulation { configuration, seed: 0, behaviour: 0, path: String::new() };
-    let made = Consumer::trace(Header { origin, ..written.header().clone() }, None, &world, &walk).expect("a trace");
+    let made = Traces::trace(Header { origin, ..written.header().clone() }, None, &world, &walk).expect("a trace");
     let body = |document| match document {
         Document::Consumer(Trace { body, .. }) => body,
         _ => panic!("not a consumer trace"),

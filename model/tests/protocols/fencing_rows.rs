@@ -1,13 +1,14 @@
 //! Tests that `export` writes a trace for every violation that the expected results in `model/matrix` list for fencing.
 
 use fencepost_core::engine::protocol::{Aim, Catalogue as _};
+use fencepost_core::harness::fencing::configurations::ORACLE;
 use fencepost_core::harness::fencing::configurations::rules;
-use fencepost_core::harness::fencing::export::{ORACLE, meets};
 use fencepost_core::protocols::fencing::Fencing;
 use fencepost_core::protocols::fencing::mutant::Mutant;
 use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
+use fencepost_model::traces::fencing::meets;
 use strum::VariantArray as _;
 
 /// Splits a configuration's name into `VARIANT[+MUTANT]` and the bounds.

@@ -1,7 +1,6 @@
 //! Cases of replication that only arise outside the named bounds.
 
 use fencepost_core::engine::world::{Action, World};
-use fencepost_core::harness::replication::export::steps::Rendering;
 use fencepost_core::protocols::replication::Replication;
 use fencepost_core::protocols::replication::Setting;
 use fencepost_core::protocols::replication::bounds::{Bounds, Start};
@@ -13,6 +12,7 @@ use fencepost_core::protocols::replication::mutant::Mutant;
 use fencepost_core::protocols::replication::step::Input;
 use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_fixtures::replication::{Acks, Operation, Setup};
+use fencepost_model::traces::replication::steps::Rendering;
 
 use crate::models::replication;
 

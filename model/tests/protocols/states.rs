@@ -23,7 +23,7 @@ fn the_same_timer_at_two_actors_leads_to_two_states() {
     }
     let bounds = fencing::bounds::Bounds::BASE;
     check(
-        models::fencing(fencepost_core::harness::fencing::export::ORACLE, bounds),
+        models::fencing(fencepost_core::harness::fencing::configurations::ORACLE, bounds),
         fencing::message::Timer::Heartbeat,
         [1, 2],
     );

@@ -6,6 +6,7 @@ use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_core::registry::Registry;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
+use fencepost_model::traces;
 
 fn trace(id: &str) -> Document {
     corpus::find(id).expect("a trace of the corpus")
@@ -26,14 +27,15 @@ fn the_compaction_model_gives_kafkas_results() {
         let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else {
             panic!("{name} is not a compaction behaviour");
         };
-        assert_eq!(compaction::export::meets(&behaviour, rules, Bugs::default()), Ok(true), "{name}");
+        assert_eq!(traces::compaction::meets(&behaviour, rules, Bugs::default()), Ok(true), "{name}");
     }
 }
 
 fn passing_variants(document: &Document) -> Vec<&'static str> {
     let registry = Registry::shipped();
     let passes = |variant: &&str| {
-        registry.resolve(&format!("fencing/{variant}/general")).expect("a design").passes_trace(document) == Some(true)
+        let design = registry.resolve(&format!("fencing/{variant}/general")).expect("a design");
+        traces::of(design.as_ref()).passes_trace(document) == Some(true)
     };
     fencepost_fixtures::variants::of(document.header().protocol).map(|variant| variant.name).filter(passes).collect()
 }

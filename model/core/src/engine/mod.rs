@@ -25,7 +25,7 @@ pub mod facts;
 pub mod limits;
 pub mod path;
 pub mod reads;
-pub(crate) mod repeat;
+pub mod repeat;
 pub mod simulate;
 pub mod story;
 

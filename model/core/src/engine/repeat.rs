@@ -7,25 +7,25 @@ use stateright::Model;
 
 use super::outcome::Role;
 use super::path::States;
-use super::protocol::{Exported, Walk};
+use super::protocol::{Catalogue, Walk};
 use super::world::{Action, ActionOf, World, WorldState};
 
 /// A system that is still changing after this many rounds of due steps has endless work.
 const MOST_ROUNDS: usize = 16;
 
 /// A path that is being repeated.
-pub(crate) struct Repetition<'a, P: Exported> {
+pub struct Repetition<'a, P: Catalogue> {
     world: &'a World<P>,
-    pub(crate) walk: States<P>,
+    pub walk: States<P>,
 }
 
-impl<'a, P: Exported> Repetition<'a, P> {
-    pub(crate) fn new(world: &'a World<P>) -> Self {
+impl<'a, P: Catalogue> Repetition<'a, P> {
+    pub fn new(world: &'a World<P>) -> Self {
         Self { world, walk: vec![(world.init_states().remove(0), None)] }
     }
 
     /// Repeats a whole path, and skips the choices that do not exist in `world`.
-    pub(crate) fn of(world: &'a World<P>, original: &Walk<P>) -> Self {
+    pub fn of(world: &'a World<P>, original: &Walk<P>) -> Self {
         let mut repetition = Self::new(world);
         for action in original.iter().filter_map(|(_, action)| action.as_ref()) {
             repetition.repeat(action);
@@ -44,18 +44,19 @@ impl<'a, P: Exported> Repetition<'a, P> {
         repetition.walk
     }
 
-    pub(crate) fn state(&self) -> &WorldState<P> {
+    #[must_use]
+    pub fn state(&self) -> &WorldState<P> {
         &self.walk[self.walk.len() - 1].0
     }
 
     /// Takes `action`, or else the equivalent action of this variant. Returns false if neither is enabled.
-    pub(crate) fn repeat(&mut self, action: &ActionOf<P>) -> bool {
+    pub fn repeat(&mut self, action: &ActionOf<P>) -> bool {
         self.take_first(&|other| other == action) || self.take_first(&|other| P::same_choice(action, other))
     }
 
     /// Delivers every message and fires every due timer, in rounds, until a round ends in an earlier state. The actions
     /// that are `held` wait.
-    pub(crate) fn settle(&mut self, held: &dyn Fn(&ActionOf<P>) -> bool) {
+    pub fn settle(&mut self, held: &dyn Fn(&ActionOf<P>) -> bool) {
         let is_due = |action: &ActionOf<P>| match action {
             Action::Deliver(_) => true,
             Action::Timeout(_, timer) => P::role(timer) == Role::Due,
@@ -73,7 +74,7 @@ impl<'a, P: Exported> Repetition<'a, P> {
     }
 
     /// Takes the first enabled action that is `wanted`. Returns false if there is none.
-    pub(crate) fn take_first(&mut self, wanted: &dyn Fn(&ActionOf<P>) -> bool) -> bool {
+    pub fn take_first(&mut self, wanted: &dyn Fn(&ActionOf<P>) -> bool) -> bool {
         let mut enabled = Vec::new();
         self.world.actions(self.state(), &mut enabled);
         let Some(action) = enabled.into_iter().find(wanted) else { return false };
@@ -85,7 +86,7 @@ impl<'a, P: Exported> Repetition<'a, P> {
 }
 
 /// True for the same timer at the same actor, or for the same kind of message between the same actors.
-pub(crate) fn same_kind<M, T: PartialEq>(one: &Action<M, T>, other: &Action<M, T>) -> bool {
+pub fn same_kind<M, T: PartialEq>(one: &Action<M, T>, other: &Action<M, T>) -> bool {
     match (one, other) {
         (Action::Timeout(id, timer), Action::Timeout(other_id, other_timer)) => id == other_id && timer == other_timer,
         (Action::Deliver(one), Action::Deliver(other)) | (Action::Drop(one), Action::Drop(other)) => {

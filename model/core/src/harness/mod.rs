@@ -1,24 +1,24 @@
-//! Everything that checks, shows and exports the specifications in [`protocols`](crate::protocols), which never import it.
+//! Everything that checks and shows the specifications in [`protocols`](crate::protocols), which never import it.
 //!
 //! | in a model's folder | contents |
 //! |---|---|
 //! | `protocol` | the `Protocol` implementation, which connects the actors to the searches |
 //! | `configurations` | the bounds that `check` runs, and the keys that users can set |
 //! | `display` | states and steps as text and pictures |
-//! | `export` | which paths become traces, and how |
+//! | `goals` | which paths become traces; the module `traces` of `fencepost-model` writes them |
 //! | `events`, `verbs` | the names of faults in causes, and of steps in stories |
 //! | `speed` | hashes, and the hints for the caches |
 //! | `corruptions` | wrong outputs, each with the property that it must violate |
 
-pub(crate) mod classic;
+pub mod classic;
 pub mod compaction;
 pub mod consumer;
-pub(crate) mod controller;
+pub mod controller;
 pub mod fencing;
-pub(crate) mod gaps;
+pub mod gaps;
 pub mod replication;
-pub(crate) mod shared;
-pub(crate) mod tiering;
+pub mod shared;
+pub mod tiering;
 pub mod tla;
 
 /// The name of each protocol's least bounds, to which a hunt adds work and faults.

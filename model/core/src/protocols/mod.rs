@@ -8,16 +8,16 @@
 //! | `properties`, `monitor` | what must hold, and the observer that records the history for that |
 //! | all others | the state, the messages and the handlers |
 //!
-//! The folder of the same name in `harness` checks, shows and exports each model. [`tla`] ports the public TLA+ modules, and
+//! The folder of the same name in `harness` checks and shows each model. [`tla`] ports the public TLA+ modules, and
 //! shares no rules with the actors.
 
-pub(crate) mod classic;
+pub mod classic;
 pub mod compaction;
 pub mod consumer;
-pub(crate) mod controller;
+pub mod controller;
 pub mod fencing;
-pub(crate) mod gaps;
+pub mod gaps;
 pub mod replication;
 pub mod shared;
-pub(crate) mod tiering;
+pub mod tiering;
 pub mod tla;

@@ -4,12 +4,12 @@ use std::any::Any;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use fencepost_fixtures::Document;
 use timely::worker::Worker;
 
 use super::UnknownName;
 use super::custom::{Custom, Question, QuestionError};
 use super::own_question::Wanted;
+use super::traces::Exporter;
 use crate::engine::assertion::FailedAssertion;
 use crate::engine::comparison::Graph;
 use crate::engine::condition::ConditionScope;
@@ -23,7 +23,7 @@ use crate::engine::goals::{AimError, MissError, Sought};
 use crate::engine::limits::{Cut, Limits, Observer};
 use crate::engine::path::{Indices, PathError};
 use crate::engine::plot::{Played, Plot};
-use crate::engine::protocol::{Aim, Claim, Goal, Protocol, Tier, Walks};
+use crate::engine::protocol::{Aim, Claim, Protocol, Tier, Walks};
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::script::{Script, Steering};
 use crate::engine::search::Labels;
@@ -90,12 +90,8 @@ pub trait Subject: Send + Sync {
     fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError>;
     /// Returns the names of the labels of all steps of a path.
     fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError>;
-    /// Converts the path to a goal into a trace.
-    fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError>;
-    /// Builds the twin of a counterexample: the trace with the same inputs under the fixed variant.
-    fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError>;
-    /// Returns random path `number` of a seed as a trace, with at most `depth` steps.
-    fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError>;
+    /// The exporter of a user's protocol. Those of the built-in models are in `fencepost-model`.
+    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>>;
     /// Runs one worker's share of a distributed search.
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped>;
     /// Returns a hash of the bounds, rules, properties and first encoded states.
@@ -144,8 +140,6 @@ pub trait Subject: Send + Sync {
     fn limit_after(&self, path: &Indices) -> Option<String>;
     /// See `Protocol::left_undone`.
     fn left_undone(&self, path: &Indices) -> Option<Undone>;
-    /// See `Exported::passes_trace`.
-    fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool>;
     /// Searches the runs that tell a story. `None` if the model has no stories.
     fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played>;
     /// The path of a script, up to its first action that does not exist here.
@@ -180,11 +174,6 @@ pub trait Subject: Send + Sync {
     fn facts_after(&self, script: &Script) -> Facts;
     /// See `simulate::random_path`.
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
-    /// Like [`Self::twin`], with the responses of `fixed` instead of the fixed variant's. `None` if no trace has those steps,
-    /// or if the results are the same.
-    fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError>;
-    /// See `Exported::continued_twin`.
-    fn continued_twin(&self, fixed: &dyn Subject, twin: &Document, path: &Indices) -> Option<Document>;
     /// The model with its rules and bounds.
     fn protocol(&self) -> &dyn Any;
     /// All states, for a comparison with other rules. `None` if there are more than `most`.
@@ -214,22 +203,5 @@ impl dyn Subject + '_ {
             Some(name) if name != id => format!("{name} ({id})"),
             _ => id.to_owned(),
         }
-    }
-}
-
-/// An error from converting a path into a trace.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum RenderError {
-    /// The path is not valid in the model.
-    #[error(transparent)]
-    Path(#[from] PathError),
-    /// The protocol cannot express the path as a trace.
-    #[error("{0}")]
-    Trace(String),
-}
-
-impl From<String> for RenderError {
-    fn from(reason: String) -> Self {
-        Self::Trace(reason)
     }
 }

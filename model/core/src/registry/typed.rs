@@ -4,8 +4,6 @@ use std::any::Any;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use fencepost_fixtures::Document;
-use fencepost_fixtures::trace::Origin;
 use stateright::{Model, Property as Always};
 use timely::worker::Worker;
 
@@ -13,8 +11,8 @@ use super::changes::{about, append_changes, apply_bounds, apply_rules};
 use super::custom::{Custom, Question, QuestionError};
 use super::own_question::{self, Wanted};
 use super::registration::Registration;
-use super::subject::{Property, RenderError, Subject};
-use super::traces;
+use super::subject::{Property, Subject};
+use super::traces::Exporter;
 use crate::drawing::diagram;
 use crate::engine::assertion::{FailedAssertion, within};
 use crate::engine::comparison::{Graph, graph_of};
@@ -31,7 +29,7 @@ use crate::engine::goals::{self, AimError, MissError, Sought};
 use crate::engine::limits::{Cut, Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
 use crate::engine::plot::{Played, Plot};
-use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier, Walks};
+use crate::engine::protocol::{Aim, Catalogue, Claim, Configuration, Protocol, Tier, Walks};
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::{self, Counted, Order, Shortest};
 use crate::engine::script::{Script, Steering};
@@ -73,7 +71,7 @@ impl<P: Protocol> Typed<P> {
     }
 }
 
-impl<P: Exported> Subject for Typed<P> {
+impl<P: Catalogue> Subject for Typed<P> {
     fn name(&self) -> &str {
         &self.0.name
     }
@@ -198,37 +196,8 @@ impl<P: Exported> Subject for Typed<P> {
         Ok(labels.into_iter().filter_map(|label| names.get(usize::from(label)).copied()).collect())
     }
 
-    fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
-        let (world, states) = self.walked(path)?;
-        Ok(P::trace(traces::of_goal::<P>(goal, path)?, Some(goal), &world, &states)?)
-    }
-
-    fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
-        let (world, states) = self.walked(path)?;
-        Ok(P::twin(traces::of_twin::<P>(goal)?, goal, &world, &states)?)
-    }
-
-    fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError> {
-        let other =
-            fixed.protocol().downcast_ref::<P>().ok_or_else(|| "the fix belongs to another model".to_owned())?;
-        let (world, states) = self.walked(path)?;
-        let header = traces::of_twin_in::<P>(fixed.name(), goal, path)?;
-        let mut twin = P::twin_in(&World::new(other.clone()), header, goal, &world, &states)?;
-        if let Some(twin) = &mut twin {
-            twin.header_mut().origin = Origin::Twin { of: goal.id.clone(), configuration: fixed.name().to_owned() };
-        }
-        Ok(twin)
-    }
-
-    fn continued_twin(&self, fixed: &dyn Subject, twin: &Document, path: &Indices) -> Option<Document> {
-        let (world, states) = self.walked(path).ok()?;
-        P::continued_twin(&World::new(fixed.protocol().downcast_ref::<P>()?.clone()), twin, &world, &states)
-    }
-
-    fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError> {
-        let path = self.random_path(seed, number, depth);
-        let (world, states) = self.walked(&path)?;
-        Ok(P::trace(traces::of_random_path::<P>(self.name(), seed, number, &path)?, None, &world, &states)?)
+    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>> {
+        self.1.exporter.map(|exporter| exporter(self))
     }
 
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
@@ -296,10 +265,6 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn left_undone(&self, path: &Indices) -> Option<Undone> {
         self.0.protocol.left_undone(&walk(&self.world(), path).ok()?[path.steps()].0.actors)
-    }
-
-    fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool> {
-        self.0.protocol.passes_trace(trace)
     }
 
     fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played> {

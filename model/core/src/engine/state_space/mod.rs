@@ -14,7 +14,7 @@ use std::time::Instant;
 
 use self::scout::{Scout, Walker};
 use super::limits::{Cut, Limits, Progress, Silent};
-use super::protocol::{Exported, Protocol};
+use super::protocol::{Catalogue, Protocol};
 use super::reads::{Forgetter, Reads, UNDECLARED, declares_all};
 use super::runs::Cost;
 use super::survey::{Encodable, Forgetful, Reducible, Request, Searchable, Strategy, Survey, compare_lean, searchable};
@@ -87,7 +87,7 @@ impl StateSpace {
     }
 
     /// Lets a [`Request`] ask for random walks beside the search.
-    pub(crate) fn with_walker<P: Exported>(self, protocol: &P) -> Self {
+    pub(crate) fn with_walker<P: Catalogue>(self, protocol: &P) -> Self {
         Self { walker: Some(Box::new(World::new(protocol.clone()))), ..self }
     }
 

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use crate::engine::facts::Facts;
 use crate::engine::limits::{Limits, Observer, Progress};
 use crate::engine::path::Indices;
-use crate::engine::protocol::Exported;
+use crate::engine::protocol::Catalogue;
 use crate::engine::script::Script;
 use crate::engine::simulate::Random;
 use crate::engine::swarm::{self, Choice};
@@ -36,7 +36,7 @@ pub(super) trait Walker: Sync {
     fn shortened(&self, path: &Indices, property: usize) -> Indices;
 }
 
-impl<P: Exported> Walker for World<P> {
+impl<P: Catalogue> Walker for World<P> {
     fn walk(&self, batch: u64, open: u64, limits: &Limits) -> BTreeMap<usize, Indices> {
         // Some bugs need a very late message, and others need all faults close together.
         let choice = if batch.is_multiple_of(2) { Choice::Uniform } else { Choice::Weighted };

@@ -4,7 +4,7 @@ mod changes;
 mod contrast;
 
 use self::changes::{changes, keep_removed};
-use crate::engine::protocol::{Exported, Protocol, Walk};
+use crate::engine::protocol::{Catalogue, Protocol, Walk};
 use crate::engine::repeat::Repetition;
 use crate::engine::scene::{Event, Harm, Scene, Status, last_step};
 use crate::engine::world::{Action, Envelope, World};
@@ -66,7 +66,7 @@ pub struct Violation {
 
 impl Story {
     /// Repeats a counterexample's actions in the fixed variant. The steps keep their numbers.
-    pub(crate) fn with_fix<P: Exported>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
+    pub(crate) fn with_fix<P: Catalogue>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
         let world = World::new(protocol.fixed()?.1);
         let actions: Vec<_> = walk.iter().filter_map(|(_, action)| *action).collect();
         Some(Self::new(&world.protocol, &Repetition::aligned(&world, &actions)))

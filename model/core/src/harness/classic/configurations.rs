@@ -1,21 +1,25 @@
 //! The variants, the named bounds, and the keys that users can set.
 
+use std::mem::{Discriminant, discriminant};
+
 use serde_json::json;
 
 use super::events::Event;
 use crate::engine::keys::{Key, require, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::ActionOf;
 use crate::harness::shared::scenario::Scenarios;
 use crate::harness::shared::tunable::{Tunable, Variant, mutants};
-use crate::protocols::classic::Classic;
-use crate::protocols::classic::message::IDS_PER_CONSUMER;
+use crate::protocols::classic::coordinator::Input;
+use crate::protocols::classic::message::{IDS_PER_CONSUMER, Request};
 use crate::protocols::classic::setting::{Bounds, Mutant, Rules, Setting};
+use crate::protocols::classic::{Classic, input_of};
 use crate::protocols::shared::bugs::Bugs;
 
-pub(super) const KAFKA: &str = "kafka-4.4";
-pub(super) const KAFKA_RULES: Rules =
-    Rules { transaction_metadata: true, stable_fetch: true, gap_loses_partitions: false };
+pub const KAFKA: &str = "kafka-4.4";
+pub const KAFKA_RULES: Rules = Rules { transaction_metadata: true, stable_fetch: true, gap_loses_partitions: false };
 const BEFORE_KIP_447: &str = "before-kip-447";
 
 type List = Scenarios<Mutant, Bounds>;
@@ -112,7 +116,15 @@ impl Catalogue for Classic {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((KAFKA, Self::new(Setting { rules: KAFKA_RULES, bugs: Bugs::default(), ..self.setting })))
+    }
+
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        same_kind(one, other) && input_of(one).map(kind) == input_of(other).map(kind)
     }
 }
 
@@ -187,4 +199,10 @@ impl Tunable for Classic {
     fn rebuilt(&self, _: &'static str, rules: Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
         Self::new(Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
+}
+
+/// What two requests share if they stand for the same choice under different rules: their type, and a commit's offset.
+fn kind(input: Input) -> Option<(Discriminant<Request>, Option<u8>)> {
+    let Input::Request(request) = input else { return None };
+    Some((discriminant(&request), if let Request::Commit(commit) = request { Some(commit.offset) } else { None }))
 }

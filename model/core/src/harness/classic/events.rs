@@ -8,7 +8,7 @@ use crate::protocols::classic::message::{self, Choice, Msg, Request, Timer};
 use crate::protocols::classic::{Classic, State};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-pub(crate) enum Event {
+pub enum Event {
     OffsetStored,
     Join,
     Leave,

@@ -1,11 +1,11 @@
-//! Checks, shows and exports the model [`classic`](crate::protocols::classic).
+//! Checks and shows the model [`classic`](crate::protocols::classic).
 
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
-pub(crate) mod configurations;
+pub mod configurations;
 #[cfg(test)]
 mod corruptions;
 pub(crate) mod display;
 pub(crate) mod events;
-pub(crate) mod export;
+mod goals;
 mod protocol;

@@ -136,7 +136,7 @@ impl Protocol for Classic {
 
 /// What the properties read of a consumer or of the network.
 #[derive(PartialEq, Eq, Hash)]
-pub(crate) enum View {
+pub enum View {
     Holding(Option<MemberId>, Option<u8>, Partitions),
     Commits(Vec<Commit>),
 }

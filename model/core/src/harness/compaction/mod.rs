@@ -1,4 +1,4 @@
-//! Checks, shows and exports the model [`compaction`](crate::protocols::compaction).
+//! Checks and shows the model [`compaction`](crate::protocols::compaction).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -11,7 +11,7 @@ pub mod configurations;
 mod corruptions;
 pub mod display;
 pub(crate) mod events;
-pub mod export;
+pub mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;

@@ -1,4 +1,4 @@
-//! Checks, shows and exports the model [`consumer`](crate::protocols::consumer).
+//! Checks and shows the model [`consumer`](crate::protocols::consumer).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -10,7 +10,7 @@ pub mod configurations;
 mod corruptions;
 pub mod display;
 pub(crate) mod events;
-pub mod export;
+mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;

@@ -8,17 +8,20 @@ use super::events::Event;
 use crate::engine::keys::{Key, only_existing_brokers, positive, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::{Action, ActionOf};
 use crate::harness::shared::scenario::Scenarios;
 use crate::harness::shared::tunable::{Tunable, Variant, mutants};
 use crate::protocols::controller::Controller;
 use crate::protocols::controller::enabled::MOST_MINIMUM;
+use crate::protocols::controller::message::Step;
 use crate::protocols::controller::metadata::Set;
 use crate::protocols::controller::resend::MOST_COPIES;
 use crate::protocols::controller::setting::{Bounds, Mutant, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
-pub(super) const KAFKA: &str = "kafka-4.4";
-pub(super) const FIXED: &str = "fixed";
+pub const KAFKA: &str = "kafka-4.4";
+pub const FIXED: &str = "fixed";
 
 type List = Scenarios<Mutant, Bounds>;
 
@@ -135,7 +138,33 @@ impl Catalogue for Controller {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((
+            FIXED,
+            Self::new(Setting { rules: ControllerRules::FIXED, bugs: Bugs::default(), bounds: self.setting.bounds }),
+        ))
+    }
+
+    /// A proposal's epochs depend on the rules.
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        match (one, other) {
+            (Action::Timeout(_, Step::AlterPartition(one)), Action::Timeout(_, Step::AlterPartition(other))) => {
+                one.leader == other.leader
+            }
+            (Action::Timeout(id, Step::Resent(one)), Action::Timeout(_, Step::Resent(other)))
+            | (Action::Timeout(id, Step::Abandoned(one)), Action::Timeout(_, Step::Abandoned(other))) => {
+                Self::same_choice(&Action::Timeout(*id, one.first_step()), &Action::Timeout(*id, other.first_step()))
+            }
+            // A broker has one disk in bounds without disk failures.
+            (
+                Action::Timeout(_, Step::Register { broker, clean, disks }),
+                Action::Timeout(_, Step::Register { broker: other, clean: other_clean, disks: other_disks }),
+            ) => (broker, clean) == (other, other_clean) && disks.has(0) && other_disks.has(0),
+            _ => same_kind(one, other),
+        }
     }
 }
 

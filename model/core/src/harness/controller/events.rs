@@ -11,7 +11,7 @@ use crate::protocols::controller::quorum::Quorum;
 use crate::protocols::controller::{Controller, State};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-pub(crate) enum Event {
+pub enum Event {
     RecordAcknowledged,
     LateMetadata,
     Stop,

@@ -1,13 +1,13 @@
-//! Checks, shows and exports the model [`controller`](crate::protocols::controller).
+//! Checks and shows the model [`controller`](crate::protocols::controller).
 
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
-pub(crate) mod configurations;
+pub mod configurations;
 #[cfg(test)]
 mod corruptions;
-pub(crate) mod display;
+pub mod display;
 pub(crate) mod events;
-pub(crate) mod export;
+mod goals;
 pub(crate) mod lean;
 pub(crate) mod outcome;
 mod protocol;

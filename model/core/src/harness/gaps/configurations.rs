@@ -12,8 +12,8 @@ use crate::protocols::gaps::Gaps;
 use crate::protocols::gaps::setting::{Bounds, Budget, Mutant, Rules, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
-pub(super) const KAFKA: &str = "kafka-4.4";
-pub(super) const FIXED: &str = "gaps-closed";
+pub const KAFKA: &str = "kafka-4.4";
+pub const FIXED: &str = "gaps-closed";
 
 type List = Scenarios<Mutant, Bounds>;
 
@@ -121,7 +121,11 @@ impl Catalogue for Gaps {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((FIXED, Self::new(FIXED, Setting { rules: Rules::FIXED, bugs: Bugs::default(), ..*self.setting() })))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::protocols::gaps::labels::{Label, Labels};
 use crate::protocols::shared::one_actor::step_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-pub(crate) enum Event {
+pub enum Event {
     Committed,
     Election,
     UncleanElection,

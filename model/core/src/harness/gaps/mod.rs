@@ -1,9 +1,9 @@
-//! Checks, shows and exports the model [`gaps`](crate::protocols::gaps).
+//! Checks and shows the model [`gaps`](crate::protocols::gaps).
 
-pub(crate) mod configurations;
+pub mod configurations;
 #[cfg(test)]
 mod corruptions;
-pub(crate) mod display;
+pub mod display;
 pub(crate) mod events;
-pub(crate) mod export;
+mod goals;
 mod protocol;

@@ -1,4 +1,4 @@
-//! Checks, shows and exports the model [`replication`](crate::protocols::replication).
+//! Checks and shows the model [`replication`](crate::protocols::replication).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -11,7 +11,7 @@ pub mod configurations;
 mod corruptions;
 pub mod display;
 pub(crate) mod events;
-pub mod export;
+mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;

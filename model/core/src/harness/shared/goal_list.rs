@@ -4,6 +4,7 @@
 //! Trace ids are never renamed, so there are two schemes for the ids of coverage traces.
 
 use std::collections::HashMap;
+use std::str::FromStr;
 use std::sync::LazyLock;
 
 use fencepost_fixtures::TraceId;
@@ -96,13 +97,14 @@ impl GoalList {
     }
 }
 
-/// The title of a generated trace. Each protocol's `export/titles.txt` has one `ID TITLE` per line.
-pub(in crate::harness) fn title(id: &TraceId) -> Option<&'static str> {
+/// The title of a generated trace. Each protocol's `titles.txt` has one `ID TITLE` per line.
+#[must_use]
+pub fn title(id: &TraceId) -> Option<&'static str> {
     const FILES: [(&str, &str); 4] = [
-        ("fencing", include_str!("../fencing/export/titles.txt")),
-        ("compaction", include_str!("../compaction/export/titles.txt")),
-        ("replication", include_str!("../replication/export/titles.txt")),
-        ("consumer", include_str!("../consumer/export/titles.txt")),
+        ("fencing", include_str!("../fencing/titles.txt")),
+        ("compaction", include_str!("../compaction/titles.txt")),
+        ("replication", include_str!("../replication/titles.txt")),
+        ("consumer", include_str!("../consumer/titles.txt")),
     ];
     static TITLES: LazyLock<HashMap<(&str, &str), &str>> = LazyLock::new(|| {
         let lines = FILES.iter().flat_map(|(protocol, file)| file.lines().map(move |line| (*protocol, line)));
@@ -134,4 +136,10 @@ fn slug(label: &str, ignored: &[char]) -> String {
     let text = label.to_lowercase().replace(ignored, "");
     let words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.').filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
+}
+
+/// Parses a name that the model made up. An invalid one is a bug.
+#[must_use]
+pub fn parsed<T: FromStr<Err = String>>(name: &str) -> T {
+    name.parse().expect("the model's names are valid")
 }

@@ -2,8 +2,6 @@
 
 #[cfg(test)]
 pub(crate) mod corruptions;
-pub(crate) mod exporter;
-pub(crate) mod goal_list;
-pub(crate) mod rendering;
+pub mod goal_list;
 pub(crate) mod scenario;
 pub(crate) mod tunable;

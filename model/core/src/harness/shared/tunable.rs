@@ -7,9 +7,9 @@ use serde::de::DeserializeOwned;
 
 use crate::engine::events::Fault;
 use crate::engine::keys::Key;
-use crate::engine::protocol::{Configuration, Exported};
+use crate::engine::protocol::{Catalogue, Configuration};
 
-pub trait Tunable: Exported {
+pub trait Tunable: Catalogue {
     type Bounds: Clone;
     type Mutant: Copy;
     /// The protocol's rules, as a struct of flags and enums. Its JSON schema defines the names that `--rule` accepts.

@@ -12,8 +12,8 @@ use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::tiering::Tiering;
 use crate::protocols::tiering::setting::{Bounds, Budget, Mutant, Rules, Setting};
 
-pub(super) const KAFKA: &str = "kafka-4.4";
-pub(super) const FIXED: &str = "tier-checked";
+pub const KAFKA: &str = "kafka-4.4";
+pub const FIXED: &str = "tier-checked";
 
 type List = Scenarios<Mutant, Bounds>;
 
@@ -199,7 +199,11 @@ impl Catalogue for Tiering {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        Some((FIXED, Self::new(FIXED, Setting { rules: Rules::FIXED, bugs: Bugs::default(), ..*self.setting() })))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::protocols::tiering::steps::Step;
 use crate::protocols::tiering::violations::settle;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-pub(crate) enum Event {
+pub enum Event {
     Committed,
     Stored,
     Election,

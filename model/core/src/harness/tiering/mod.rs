@@ -1,11 +1,11 @@
-//! Checks, shows and exports the model [`tiering`](crate::protocols::tiering).
+//! Checks and shows the model [`tiering`](crate::protocols::tiering).
 
-pub(crate) mod configurations;
+pub mod configurations;
 #[cfg(test)]
 mod corruptions;
-pub(crate) mod display;
+pub mod display;
 pub(crate) mod events;
-pub(crate) mod export;
+pub mod goals;
 pub(crate) mod keys;
 mod protocol;
 #[cfg(test)]

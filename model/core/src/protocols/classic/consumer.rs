@@ -25,7 +25,7 @@ pub(crate) enum Status {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Consumer {
+pub struct Consumer {
     pub(crate) index: u8,
     pub(crate) status: Status,
     pub(crate) member: Option<MemberId>,

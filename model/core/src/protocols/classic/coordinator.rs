@@ -30,7 +30,7 @@ pub(crate) struct Member {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Coordinator {
+pub struct Coordinator {
     pub(crate) phase: Phase,
     pub(crate) generation: u8,
     /// Sorted by id.
@@ -43,21 +43,21 @@ pub(crate) struct Coordinator {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Input {
+pub enum Input {
     Request(Request),
     Event(Event),
 }
 
 /// What the coordinator did with an input.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Effects {
-    pub(crate) responses: SmallVec<[(MemberId, Response); 4]>,
+pub struct Effects {
+    pub responses: SmallVec<[(MemberId, Response); 4]>,
     /// The error, if the input is a request that the coordinator rejected at once.
-    pub(crate) error: Option<Error>,
+    pub error: Option<Error>,
     /// The partitions of an offset fetch that fail with `UNSTABLE_OFFSET_COMMIT`.
-    pub(crate) unstable: Partitions,
+    pub unstable: Partitions,
     /// The offsets that a fetch returns for its other partitions.
-    pub(crate) offsets: [Option<u8>; MAX_PARTITIONS],
+    pub offsets: [Option<u8>; MAX_PARTITIONS],
     pub(crate) labels: SmallVec<[Label; 8]>,
 }
 
@@ -70,7 +70,7 @@ impl Effects {
 }
 
 /// The requests that form the group before the first step. The partitions go to the members in turn.
-pub(crate) fn formation(setting: &Setting) -> Vec<Input> {
+pub fn formation(setting: &Setting) -> Vec<Input> {
     let count = setting.bounds.members - setting.bounds.outside;
     let members: Vec<_> = (0..count).map(|consumer| MemberId::new(consumer, 0)).collect();
     let Some(&first) = members.first() else { return Vec::new() };
@@ -131,7 +131,7 @@ impl Coordinator {
     }
 
     /// The coordinator's entry point: runs the handler, and then the observer.
-    pub(crate) fn handle(&mut self, setting: &Setting, input: Input) -> Effects {
+    pub fn handle(&mut self, setting: &Setting, input: Input) -> Effects {
         let owners = self.assignment;
         #[cfg(test)]
         let original = self.clone();

@@ -12,17 +12,19 @@ pub(crate) const IDS_PER_CONSUMER: u8 = 5;
 
 /// A member id. A consumer gets a new one after a restart, a leave or its removal. They are shown as `a`, `a2`, `a3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct MemberId(u8);
+pub struct MemberId(u8);
 
 impl MemberId {
     /// The id that a consumer gets after it has used `earlier` ids.
-    pub(crate) fn new(consumer: u8, earlier: u8) -> Self {
+    #[must_use]
+    pub fn new(consumer: u8, earlier: u8) -> Self {
         assert!(earlier < IDS_PER_CONSUMER, "the bound on joins limits the member ids");
         Self(consumer * IDS_PER_CONSUMER + earlier)
     }
 
     /// The consumer's index. It also stands for the instance id of a static member.
-    pub(crate) fn consumer(self) -> u8 {
+    #[must_use]
+    pub fn consumer(self) -> u8 {
         self.0 / IDS_PER_CONSUMER
     }
 }
@@ -55,7 +57,7 @@ impl FromIterator<MemberId> for Members {
 
 /// The owner of each partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Assignment(pub(crate) [Option<MemberId>; MAX_PARTITIONS]);
+pub struct Assignment(pub [Option<MemberId>; MAX_PARTITIONS]);
 
 impl Assignment {
     pub(crate) fn owner(self, partition: u8) -> Option<MemberId> {
@@ -68,14 +70,15 @@ impl Assignment {
         owned.fold(Partitions::NONE, |all, (partition, _)| all | Partitions::one(partition))
     }
 
-    pub(crate) fn of(self, member: MemberId) -> Partitions {
+    #[must_use]
+    pub fn of(self, member: MemberId) -> Partitions {
         self.owned_by(|owner| owner == member)
     }
 }
 
 /// What the leader learns from its `JoinGroup` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Roster {
+pub struct Roster {
     pub(crate) members: Members,
     /// For each partition, the members that report it as owned.
     pub(crate) reporters: [Members; MAX_PARTITIONS],
@@ -83,19 +86,19 @@ pub(crate) struct Roster {
 
 /// An `OffsetCommit` or `TxnOffsetCommit` request. Each transaction has its own producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Commit {
+pub struct Commit {
     /// The offset for all of the partitions. No two commits have the same one.
-    pub(crate) offset: u8,
-    pub(crate) partitions: Partitions,
-    pub(crate) transactional: bool,
+    pub offset: u8,
+    pub partitions: Partitions,
+    pub transactional: bool,
     /// The member id and generation in the request.
-    pub(crate) identity: Option<(MemberId, u8)>,
+    pub identity: Option<(MemberId, u8)>,
     /// Ghost for `no-zombie-commit` and `new-owner-sees-commits`: the sender, even if the request does not name it.
     pub(crate) sender: Option<MemberId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Request {
+pub enum Request {
     /// If `is_new`, the request has no member id yet, and `member` is the id that the coordinator gives it.
     Join {
         member: MemberId,
@@ -126,7 +129,7 @@ pub(crate) enum Request {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, strum::Display)]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
-pub(crate) enum Error {
+pub enum Error {
     UnknownMemberId,
     FencedInstanceId,
     IllegalGeneration,
@@ -135,7 +138,7 @@ pub(crate) enum Error {
 
 /// The response to `JoinGroup`, `SyncGroup` or `Heartbeat`. No consumer acts on the other responses, so they are not sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Response {
+pub enum Response {
     /// Only the leader receives the roster.
     Joined {
         generation: u8,
@@ -147,14 +150,14 @@ pub(crate) enum Response {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Msg {
+pub enum Msg {
     Request(Request),
     Response(MemberId, Response),
 }
 
 /// An event at the coordinator other than a consumer's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Event {
+pub enum Event {
     SessionTimeout(MemberId),
     RebalanceTimeout,
     /// The marker of the transaction that holds this offset arrives.
@@ -166,7 +169,7 @@ pub(crate) enum Event {
 
 /// What a consumer can decide to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Choice {
+pub enum Choice {
     Join,
     Assign(Assignment),
     Heartbeat,
@@ -177,7 +180,7 @@ pub(crate) enum Choice {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Timer {
+pub enum Timer {
     Coordinator(Event),
     Consumer(Choice),
 }

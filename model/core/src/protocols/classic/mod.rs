@@ -16,13 +16,13 @@
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
 pub(crate) mod consumer;
-pub(crate) mod coordinator;
+pub mod coordinator;
 pub(crate) mod labels;
-pub(crate) mod message;
+pub mod message;
 pub(crate) mod monitor;
 pub(crate) mod offsets;
-pub(crate) mod properties;
-pub(crate) mod setting;
+pub mod properties;
+pub mod setting;
 pub(crate) mod words;
 
 use std::borrow::Cow;
@@ -42,8 +42,8 @@ const COORDINATOR: u8 = 0;
 
 /// The model of a classic group for one configuration.
 #[derive(Clone, Debug)]
-pub(crate) struct Classic {
-    pub(crate) setting: Setting,
+pub struct Classic {
+    pub setting: Setting,
     pub(crate) nodes: Vec<Node>,
     pub(crate) events: Events<Self>,
 }
@@ -56,13 +56,13 @@ impl Classic {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Node {
+pub struct Node {
     pub(crate) index: u8,
     pub(crate) setting: Setting,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum State {
+pub enum State {
     Coordinator(Coordinator),
     Consumer(Consumer),
 }
@@ -120,7 +120,8 @@ impl Actor for Node {
 }
 
 /// The coordinator's input in this step, if it takes the step.
-pub(crate) fn input_of(action: &ActionOf<Classic>) -> Option<Input> {
+#[must_use]
+pub fn input_of(action: &ActionOf<Classic>) -> Option<Input> {
     match *action {
         Action::Deliver(Envelope { msg: Msg::Request(request), .. }) => Some(Input::Request(request)),
         Action::Timeout(_, Timer::Coordinator(event)) => Some(Input::Event(event)),

@@ -220,7 +220,8 @@ fn is_tested(state: &System, property: u32) -> bool {
 }
 
 /// The commit that an input delivers, or whose transaction it ends.
-pub(crate) fn commit_of(group: &Coordinator, input: Input) -> Option<Commit> {
+#[must_use]
+pub fn commit_of(group: &Coordinator, input: Input) -> Option<Commit> {
     match input {
         Input::Request(Request::Commit(commit)) => Some(commit),
         Input::Event(Event::Marker { offset, .. }) => {

@@ -9,15 +9,15 @@ use crate::protocols::fencing::partitions::Topics;
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Setting {
-    pub(crate) rules: Rules,
-    pub(crate) bugs: Bugs<Mutant>,
-    pub(crate) bounds: Bounds,
+pub struct Setting {
+    pub rules: Rules,
+    pub bugs: Bugs<Mutant>,
+    pub bounds: Bounds,
 }
 
 /// The client's rules. The coordinator is the same in all variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct Rules {
+pub struct Rules {
     /// A transactional commit carries the member id and generation (KIP-447).
     pub(crate) transaction_metadata: bool,
     /// An offset fetch fails while a transaction has a pending offset for the partition (KIP-447).
@@ -30,7 +30,7 @@ pub(crate) struct Rules {
 #[derive(Debug, Default, Display, EnumMessage, VariantArray, enumset::EnumSetType)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Mutant {
+pub enum Mutant {
     /// No bug.
     #[default]
     None,
@@ -58,9 +58,9 @@ pub(crate) enum Mutant {
 
 /// The size of the group and the budget for each kind of event. `keys` in `configurations.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Bounds {
+pub struct Bounds {
     pub(crate) members: u8,
-    pub(crate) partitions: u8,
+    pub partitions: u8,
     pub(crate) outside: u8,
     pub(crate) statics: u8,
     pub(crate) cooperative: bool,
@@ -69,7 +69,7 @@ pub(crate) struct Bounds {
     pub(crate) commits: u8,
     pub(crate) transactions: u8,
     pub(crate) standalone_commits: u8,
-    pub(crate) leader_epochs: bool,
+    pub leader_epochs: bool,
     pub(crate) fetches: u8,
     pub(crate) leaves: u8,
     pub(crate) restarts: u8,
@@ -98,11 +98,13 @@ impl Bounds {
         rebalances: 0,
     };
 
-    pub(crate) fn is_static(&self, member: MemberId) -> bool {
+    #[must_use]
+    pub fn is_static(&self, member: MemberId) -> bool {
         self.statics >> member.consumer() & 1 == 1
     }
 
-    pub(crate) fn topics(&self) -> Topics {
+    #[must_use]
+    pub fn topics(&self) -> Topics {
         Topics { t: self.partitions, u: 0 }
     }
 }

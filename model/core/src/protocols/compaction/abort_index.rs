@@ -20,7 +20,8 @@ use super::log::{Entry, Log};
 
 impl Log {
     /// Returns one of the log's batches as a follower receives it.
-    pub(crate) fn in_response(&self, batch: &Batch) -> Batch {
+    #[must_use]
+    pub fn in_response(&self, batch: &Batch) -> Batch {
         let is_later_transaction = |later: &&Batch| {
             later.base > batch.base && later.is_transactional_data() && later.producer() != batch.producer()
         };
@@ -41,7 +42,8 @@ impl Log {
     }
 
     /// The entry's last stable offset, if that is above the offset after its marker.
-    pub(crate) fn stable_ahead(&self, entry: &Entry) -> Option<u8> {
+    #[must_use]
+    pub fn stable_ahead(&self, entry: &Entry) -> Option<u8> {
         let marker = self.batches.iter().find(|marker| marker.base == entry.last)?;
         (marker.stable_ahead != 0).then_some(marker.stable_ahead)
     }
@@ -53,7 +55,8 @@ impl Log {
     }
 
     /// If a response has only `batch`, returns the marker at whose entry the search for its aborted transactions ends too early.
-    pub(crate) fn search_stops_before(&self, setting: &Setting, batch: &Batch) -> Option<&Batch> {
+    #[must_use]
+    pub fn search_stops_before(&self, setting: &Setting, batch: &Batch) -> Option<&Batch> {
         // The search ends at the next entry of the offset index. Without one inside the append, no value is high enough.
         if !setting.bounds.indexed || setting.rules.offset_index == OffsetIndexing::PerAppend {
             return None;

@@ -66,12 +66,13 @@ pub struct Batch {
     /// For an ABORT marker, the last stable offset in its index entry if that is above the offset after the marker, or 0.
     /// A lower one never ends a search too early, so it needs no state. See `abort_index.rs`.
     #[serde(default)]
-    pub(crate) stable_ahead: u8,
+    pub stable_ahead: u8,
 }
 
 impl Batch {
     /// The design by which this batch's tombstones or marker expire.
-    pub(crate) fn horizon_rule(&self, rules: &CompactionRules) -> HorizonRule {
+    #[must_use]
+    pub fn horizon_rule(&self, rules: &CompactionRules) -> HorizonRule {
         if self.is_control() { rules.markers } else { rules.tombstones }
     }
 
@@ -231,7 +232,8 @@ impl Batch {
 
     /// The offset of a data batch's last record with this key, and whether it is a tombstone.
     #[inline]
-    pub(crate) fn latest(&self, key: u8) -> Option<(u8, bool)> {
+    #[must_use]
+    pub fn latest(&self, key: u8) -> Option<(u8, bool)> {
         let has_key = |nibble: u8| nibble & 0b1101 == RECORD | key << 2;
         let index = u8::from(has_key(self.records >> 4));
         let nibble = self.records >> (4 * index);

@@ -71,7 +71,7 @@ pub struct Broker {
     pub pairs: SmallVec<[(u8, u8); 2]>,
     /// The producer snapshots in offset order. Those at or below the log start offset are left out, because Kafka deletes
     /// them before it loads one.
-    pub(crate) snapshots: SmallVec<[Snapshot; 0]>,
+    pub snapshots: SmallVec<[Snapshot; 0]>,
     /// True if the cleaner has failed on this log since it started.
     pub(crate) has_failed: bool,
     /// The topic settings, client state and event counters.

@@ -16,7 +16,8 @@ use super::round::{self, Round};
 impl Broker {
     /// True if the cleaner skips this log, both to compact it and to delete its old segments
     /// (`LogCleanerManager#isUncleanablePartition`). Without `compact`, the log manager deletes them instead.
-    pub(crate) fn is_uncleanable(&self) -> bool {
+    #[must_use]
+    pub fn is_uncleanable(&self) -> bool {
         self.has_failed && self.world.compacts
     }
 

@@ -18,7 +18,7 @@ impl Broker {
     }
 
     /// Like [`Self::read`], but the response lists every aborted transaction in the index.
-    pub(crate) fn read_whole_index(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
+    pub fn read_whole_index(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
         self.read_listing(isolation, from, |_| true, trail)
     }
 

@@ -21,9 +21,9 @@ type Producers = [Producer; MAX_PRODUCERS];
 
 /// The producer state for the log below `offset`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Snapshot {
-    pub(crate) offset: u8,
-    pub(crate) producers: Producers,
+pub struct Snapshot {
+    pub offset: u8,
+    pub producers: Producers,
 }
 
 /// The snapshots that a reload works on, in offset order.

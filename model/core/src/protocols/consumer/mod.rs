@@ -60,7 +60,7 @@ pub mod monitor;
 pub mod next;
 pub mod properties;
 pub(crate) mod setting;
-pub(crate) mod words;
+pub mod words;
 
 use std::sync::Arc;
 
@@ -79,7 +79,7 @@ pub struct Consumer {
     /// The rules, bugs and bounds of this model.
     pub setting: Setting,
     /// The name of the variant from which the rules come.
-    pub(crate) variant: &'static str,
+    pub variant: &'static str,
     pub(crate) actors: Arc<[Actor; 2]>,
     pub(crate) unconditional: bool,
     pub(crate) events: Events<Self>,

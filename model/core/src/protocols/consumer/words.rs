@@ -6,13 +6,13 @@ use fencepost_fixtures::KafkaError;
 
 /// Returns the name of the broker with index `id`: A, B or C.
 #[must_use]
-pub(crate) fn broker(id: u8) -> String {
+pub fn broker(id: u8) -> String {
     char::from(b'A' + id.min(25)).to_string()
 }
 
 /// Returns the broker that sends or receives a message. For metadata, it returns the leader named there.
 #[must_use]
-pub(crate) fn place(msg: &Msg) -> u8 {
+pub fn place(msg: &Msg) -> u8 {
     match msg {
         Msg::Fetch(way, _)
         | Msg::FetchReply(way, ..)
@@ -80,7 +80,7 @@ pub(crate) fn position(position: &Position) -> String {
 
 /// Describes a message briefly enough to label an arrow in a diagram.
 #[must_use]
-pub(crate) fn message(msg: &Msg) -> String {
+pub fn message(msg: &Msg) -> String {
     match msg {
         Msg::Fetch(_, fetch) => {
             let last = if fetch.last_epoch == UNDEFINED {

@@ -14,7 +14,7 @@ use super::setting::{ClusterBudget, Setting, spend};
 use crate::protocols::shared::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Brokers {
+pub struct Brokers {
     pub(crate) all: [Broker; MOST_BROKERS],
     /// The newest metadata that a broker can fetch.
     pub(crate) latest: Image,

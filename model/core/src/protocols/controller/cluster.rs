@@ -10,7 +10,7 @@ use super::quorum::Quorum;
 use super::setting::{Bounds, Setting};
 
 /// The shutdowns that lead to the first state. The leader stops last.
-pub(crate) fn prelude(setting: &Setting) -> impl Iterator<Item = Step> + use<> {
+pub fn prelude(setting: &Setting) -> impl Iterator<Item = Step> + use<> {
     let down = setting.bounds.down;
     (0..setting.bounds.brokers)
         .rev()

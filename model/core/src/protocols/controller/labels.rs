@@ -11,7 +11,7 @@ use crate::protocols::shared::label_set::LabelSet;
 #[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Label {
+pub enum Label {
     // Requests.
     IsrChanged,
     OldLeaderEpoch,
@@ -61,7 +61,7 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-pub(crate) type Labels = LabelSet<Label>;
+pub type Labels = LabelSet<Label>;
 
 impl Labels {
     /// Labels a step of the controller. `after` is the metadata before an exception discards the step's records.

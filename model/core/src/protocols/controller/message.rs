@@ -7,27 +7,27 @@ use super::resend::Request;
 
 /// The result of one step of the controller. A broker that is not `late` applies the image when this arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Update {
-    pub(crate) image: Image,
+pub struct Update {
+    pub image: Image,
     /// The step, which tells a broker that this is the response to its request.
     pub(crate) cause: Step,
-    pub(crate) error: Option<Error>,
+    pub error: Option<Error>,
 }
 
 /// An `AlterPartition` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Proposal {
-    pub(crate) leader: u8,
-    pub(crate) leader_epoch: u8,
-    pub(crate) partition_epoch: u8,
-    pub(crate) isr: Set,
+pub struct Proposal {
+    pub leader: u8,
+    pub leader_epoch: u8,
+    pub partition_epoch: u8,
+    pub isr: Set,
     /// The new member, with the broker epoch of its fetch request.
-    pub(crate) joiner: Option<(u8, u8)>,
+    pub joiner: Option<(u8, u8)>,
 }
 
 /// The steps are in one enum, because random walks give each of its cases a weight of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Step {
+pub enum Step {
     // The controller handles a broker's request, or a timer.
     AlterPartition(Proposal),
     /// It unfences the broker. `failed` is a disk that the broker has not reported before.
@@ -158,7 +158,7 @@ impl Step {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, strum::Display)]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
 #[allow(clippy::enum_variant_names, reason = "these are Kafka's names")]
-pub(crate) enum Error {
+pub enum Error {
     /// The controller threw an exception that it does not expect.
     UnknownServerError,
     UnknownTopicId,

@@ -9,36 +9,42 @@ pub(crate) const MOST_BROKERS: usize = 5;
 
 /// A set of brokers, of one broker's disks, or of records. Each is a number below 8.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Set(pub(crate) u8);
+pub struct Set(pub(crate) u8);
 
 impl Set {
-    pub(crate) const EMPTY: Self = Self(0);
+    pub const EMPTY: Self = Self(0);
 
-    pub(crate) fn one(member: u8) -> Self {
+    #[must_use]
+    pub fn one(member: u8) -> Self {
         Self(1 << member)
     }
 
-    pub(crate) fn first(count: u8) -> Self {
+    #[must_use]
+    pub fn first(count: u8) -> Self {
         Self((1 << count) - 1)
     }
 
-    pub(crate) fn has(self, member: u8) -> bool {
+    #[must_use]
+    pub fn has(self, member: u8) -> bool {
         self.0 >> member & 1 == 1
     }
 
-    pub(crate) fn covers(self, other: Self) -> bool {
+    #[must_use]
+    pub fn covers(self, other: Self) -> bool {
         (other - self).is_empty()
     }
 
-    pub(crate) fn is_empty(self) -> bool {
+    #[must_use]
+    pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    pub(crate) fn len(self) -> u8 {
+    #[must_use]
+    pub fn len(self) -> u8 {
         self.0.count_ones().to_le_bytes()[0]
     }
 
-    pub(crate) fn iter(self) -> impl Iterator<Item = u8> {
+    pub fn iter(self) -> impl Iterator<Item = u8> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
             let lowest = rest.trailing_zeros().to_le_bytes()[0];
@@ -82,7 +88,7 @@ impl Sub for Set {
 
 /// The replica list. The order decides between candidates in an election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Replicas([Option<u8>; MOST_BROKERS]);
+pub struct Replicas([Option<u8>; MOST_BROKERS]);
 
 impl Replicas {
     pub(crate) fn of(brokers: impl Iterator<Item = u8>) -> Self {
@@ -91,11 +97,12 @@ impl Replicas {
         list
     }
 
-    pub(crate) fn iter(self) -> impl Iterator<Item = u8> {
+    pub fn iter(self) -> impl Iterator<Item = u8> {
         self.0.into_iter().flatten()
     }
 
-    pub(crate) fn set(self) -> Set {
+    #[must_use]
+    pub fn set(self) -> Set {
         Set(self.0.iter().fold(0, |set, place| set | place.map_or(0, |broker| 1 << broker)))
     }
 
@@ -106,7 +113,7 @@ impl Replicas {
 
 /// The field `LastKnownElr`, in which Kafka stores the last leader of a partition that has none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum LastLeader {
+pub enum LastLeader {
     #[default]
     Unset,
     /// Kafka stores -1 if it raises the leader epoch of a partition that already had no leader.
@@ -115,7 +122,8 @@ pub(crate) enum LastLeader {
 }
 
 impl LastLeader {
-    pub(crate) fn broker(self) -> Option<u8> {
+    #[must_use]
+    pub fn broker(self) -> Option<u8> {
         if let Self::Broker(broker) = self { Some(broker) } else { None }
     }
 }
@@ -123,21 +131,21 @@ impl LastLeader {
 /// Kafka's `PartitionRegistration`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[allow(clippy::struct_field_names, reason = "these are Kafka's names")]
-pub(crate) struct Partition {
-    pub(crate) replicas: Replicas,
-    pub(crate) adding: Set,
-    pub(crate) removing: Set,
+pub struct Partition {
+    pub replicas: Replicas,
+    pub adding: Set,
+    pub removing: Set,
     /// Each replica's log directory, if the controller knows it.
     pub(crate) disks: [Option<u8>; MOST_BROKERS],
-    pub(crate) isr: Set,
-    pub(crate) elr: Set,
-    pub(crate) last_leader: LastLeader,
+    pub isr: Set,
+    pub elr: Set,
+    pub last_leader: LastLeader,
     /// The replicas that have left the ELR after an unclean shutdown. It is empty without unclean recovery.
     pub(crate) last_known_elr: Set,
-    pub(crate) leader: Option<u8>,
-    pub(crate) recovering: bool,
-    pub(crate) leader_epoch: u8,
-    pub(crate) partition_epoch: u8,
+    pub leader: Option<u8>,
+    pub recovering: bool,
+    pub leader_epoch: u8,
+    pub partition_epoch: u8,
 }
 
 /// A state has up to three of these, and whole words are much faster to hash than their fields.
@@ -169,11 +177,13 @@ impl Hash for Partition {
 }
 
 impl Partition {
-    pub(crate) fn is_reassigning(&self) -> bool {
+    #[must_use]
+    pub fn is_reassigning(&self) -> bool {
         !(self.adding | self.removing).is_empty()
     }
 
-    pub(crate) fn disk(&self, broker: u8) -> Option<u8> {
+    #[must_use]
+    pub fn disk(&self, broker: u8) -> Option<u8> {
         self.disks[usize::from(broker)]
     }
 
@@ -185,11 +195,11 @@ impl Partition {
 
 /// Kafka's `BrokerRegistration`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Registration {
+pub struct Registration {
     pub(crate) epoch: u8,
-    pub(crate) fenced: bool,
+    pub fenced: bool,
     /// The log directories that are online.
-    pub(crate) disks: Set,
+    pub disks: Set,
 }
 
 impl Registration {
@@ -205,20 +215,21 @@ impl Registration {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Image {
+pub struct Image {
     /// `None` once the topic is deleted.
-    pub(crate) partition: Option<Partition>,
-    pub(crate) brokers: [Registration; MOST_BROKERS],
+    pub partition: Option<Partition>,
+    pub brokers: [Registration; MOST_BROKERS],
     /// The topic's `min.insync.replicas`.
     pub(crate) min_isr: u8,
     /// The feature `eligible.leader.replicas.version`.
-    pub(crate) elr: bool,
+    pub elr: bool,
     /// Flips with each step of the controller that changes nothing else, so that every update differs from the one before.
     pub(crate) turn: bool,
 }
 
 impl Image {
-    pub(crate) fn broker(&self, broker: u8) -> Registration {
+    #[must_use]
+    pub fn broker(&self, broker: u8) -> Registration {
         self.brokers[usize::from(broker)]
     }
 

@@ -19,20 +19,20 @@
 mod admin;
 pub(crate) mod brokers;
 pub(crate) mod change;
-pub(crate) mod cluster;
+pub mod cluster;
 pub(crate) mod enabled;
 pub(crate) mod faults;
 mod fixes;
-pub(crate) mod labels;
+pub mod labels;
 mod leading;
-pub(crate) mod message;
-pub(crate) mod metadata;
+pub mod message;
+pub mod metadata;
 pub(crate) mod monitor;
 pub(crate) mod properties;
-pub(crate) mod quorum;
+pub mod quorum;
 pub(crate) mod requests;
 pub(crate) mod resend;
-pub(crate) mod setting;
+pub mod setting;
 
 use std::borrow::Cow;
 
@@ -48,13 +48,13 @@ use crate::engine::events::Events;
 use crate::engine::world::{index_of, to};
 
 /// The actors' indices.
-pub(crate) const QUORUM: u8 = 0;
+pub const QUORUM: u8 = 0;
 pub(crate) const BROKERS: u8 = 1;
 
 /// The model of the controller for one configuration.
 #[derive(Clone, Debug)]
-pub(crate) struct Controller {
-    pub(crate) setting: Setting,
+pub struct Controller {
+    pub setting: Setting,
     pub(crate) nodes: [Node; 2],
     pub(crate) events: Events<Self>,
     pub(crate) is_unconditional: bool,
@@ -67,10 +67,10 @@ impl Controller {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Node(Setting);
+pub struct Node(Setting);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum State {
+pub enum State {
     Quorum(Quorum),
     Brokers(Brokers),
 }

@@ -15,8 +15,8 @@ use super::setting::{ControllerBudget, Setting};
 use crate::protocols::shared::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Quorum {
-    pub(crate) image: Image,
+pub struct Quorum {
+    pub image: Image,
     /// For each broker, the entries of `BrokersToElrs` that no ELR accounts for.
     pub(crate) stale_entries: [u8; MOST_BROKERS],
     /// The directories for which `directoriesToPartitions` still lists the deleted partition.
@@ -27,7 +27,8 @@ pub(crate) struct Quorum {
 }
 
 impl Quorum {
-    pub(crate) fn new(setting: &Setting) -> Self {
+    #[must_use]
+    pub fn new(setting: &Setting) -> Self {
         let bounds = &setting.bounds;
         let replicas = Set::first(bounds.replicas);
         let mut partition = Partition {
@@ -55,7 +56,7 @@ impl Quorum {
     }
 
     /// The controller's entry point: it runs the step's handler, and then the monitor.
-    pub(crate) fn handle(&mut self, setting: &Setting, step: Step, labels: &mut Labels) -> Update {
+    pub fn handle(&mut self, setting: &Setting, step: Step, labels: &mut Labels) -> Update {
         // The controller cannot tell that a request was resent, and the sender receives the response as usual.
         let step = if let Step::Resent(request) = step { request.first_step() } else { step };
         let before = *self;

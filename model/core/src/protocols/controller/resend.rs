@@ -15,7 +15,7 @@ pub(crate) const MOST_COPIES: u8 = 2;
 
 /// A request that Kafka resends, and whose second copy can have an effect. `epoch` is the sender's broker epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Request {
+pub enum Request {
     AlterPartition(Proposal),
     Heartbeat {
         broker: u8,
@@ -72,7 +72,7 @@ impl Request {
     }
 
     /// The step that handles the first copy to arrive.
-    pub(crate) fn first_step(self) -> Step {
+    pub fn first_step(self) -> Step {
         match self {
             Self::AlterPartition(proposal) => Step::AlterPartition(proposal),
             Self::Heartbeat { broker, failed, .. } => Step::Heartbeat { broker, failed },
@@ -88,7 +88,7 @@ impl Request {
     }
 
     /// The step that an abandoned copy amounts to now. `None` if it changes no partition.
-    pub(crate) fn late_step(self, image: &Image) -> Option<Step> {
+    pub fn late_step(self, image: &Image) -> Option<Step> {
         let is_current = |broker, epoch| image.broker(broker).epoch == epoch;
         let has_topic = image.partition.is_some();
         let has_effect = match self {

@@ -8,17 +8,17 @@ use crate::engine::keys::ANY;
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Setting {
-    pub(crate) rules: ControllerRules,
-    pub(crate) bugs: Bugs<Mutant>,
-    pub(crate) bounds: Bounds,
+pub struct Setting {
+    pub rules: ControllerRules,
+    pub bugs: Bugs<Mutant>,
+    pub bounds: Bounds,
 }
 
 /// A planted bug. Each comment is also its summary.
 #[derive(Debug, Default, strum::Display, strum::EnumMessage, strum::VariantArray, enumset::EnumSetType)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Mutant {
+pub enum Mutant {
     /// No bug.
     #[default]
     None,
@@ -49,11 +49,11 @@ pub(crate) enum Mutant {
 /// The cluster, its first state and the budgets. `keys` in `configurations.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a key of its own")]
-pub(crate) struct Bounds {
-    pub(crate) brokers: u8,
-    pub(crate) replicas: u8,
-    pub(crate) min_isr: u8,
-    pub(crate) elr: bool,
+pub struct Bounds {
+    pub brokers: u8,
+    pub replicas: u8,
+    pub min_isr: u8,
+    pub elr: bool,
     pub(crate) records: u8,
     pub(crate) down: Set,
     pub(crate) late: Set,
@@ -123,7 +123,8 @@ impl Bounds {
     }
 
     /// A second disk matters only if one can fail.
-    pub(crate) fn disks(&self) -> Set {
+    #[must_use]
+    pub fn disks(&self) -> Set {
         Set::first(1 + u8::from(self.cluster.disk_failures > 0))
     }
 }

@@ -255,7 +255,7 @@ impl Coordinator {
     }
 
     /// Handles a `TxnOffsetCommit`. If the check passes, the offsets are staged until the transaction marker arrives.
-    pub(crate) fn stage(
+    pub fn stage(
         &mut self,
         setting: &Setting,
         rules: &FencingRules,

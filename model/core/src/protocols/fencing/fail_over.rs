@@ -40,13 +40,14 @@ impl Held {
     }
 
     /// True if there are records above the high watermark.
-    pub(crate) fn lags(&self, coordinator: &Coordinator) -> bool {
+    #[must_use]
+    pub fn lags(&self, coordinator: &Coordinator) -> bool {
         coordinator.persisted() != self.replicated
     }
 
     /// Called after a request wrote a record. The record must be replicated even if it changes nothing or restores the
     /// replicated state, as a marker without offsets or an abort does.
-    pub(crate) fn mark_written(&mut self, coordinator: &Coordinator) {
+    pub fn mark_written(&mut self, coordinator: &Coordinator) {
         if !self.lags(coordinator) {
             // Make `lags` return true by changing `fail_overs` in the replicated copy. That field is otherwise 0 there
             // and is never loaded, so nothing else is affected.
@@ -56,14 +57,15 @@ impl Held {
 
     /// Ends the assignment interval (KIP-1263) in the replicated state too, because it ends by the clock and not by a
     /// record.
-    pub(crate) fn expire_interval(&mut self) {
+    pub fn expire_interval(&mut self) {
         self.replicated.interval_runs = false;
     }
 }
 
 /// The rules of a coordinator that runs `next`, after a fail-over in the design `own`. The clients' rules and our proposed
 /// ones stay. A fail-over names only a line of releases, so the design's own line also keeps the design's patches.
-pub(crate) fn after_fail_over(own: FencingRules, next: FencingRules) -> FencingRules {
+#[must_use]
+pub fn after_fail_over(own: FencingRules, next: FencingRules) -> FencingRules {
     let FencingRules { client, heartbeat_fields, revocation_sent, current_epoch, static_leave, .. } = own;
     let FencingRules { epoch_zero_rejoins, full_group_takes_successor, empty_group_catches_up, .. } =
         if own.release == next.release { own } else { next };
@@ -90,7 +92,8 @@ pub fn rules_of(setting: &Setting, coordinator: &Coordinator) -> FencingRules {
 }
 
 /// True if a member's record has assignment epochs: since KIP-1251, and in any design whose commit check reads them.
-pub(crate) fn stores_assignment_epochs(rules: &FencingRules) -> bool {
+#[must_use]
+pub fn stores_assignment_epochs(rules: &FencingRules) -> bool {
     rules.release >= Release::V4_3
         || matches!(rules.commit_check, CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned)
 }
@@ -138,7 +141,7 @@ impl Coordinator {
 
     /// Replaces the state with the one at the high watermark, as loaded by a broker with `rules`. Waiting responses are
     /// discarded.
-    pub(crate) fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
+    pub fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
         let lost = held.lags(self);
         trail.mark(if lost { Label::FailedOverLoss } else { Label::FailedOver });
         let before = *self;

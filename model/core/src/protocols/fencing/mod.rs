@@ -77,7 +77,7 @@ pub mod producer;
 pub mod properties;
 pub mod reconciliation;
 pub(crate) mod setting;
-pub(crate) mod words;
+pub mod words;
 
 use std::sync::Arc;
 
@@ -121,7 +121,8 @@ impl Fencing {
     }
 
     /// Returns the state after `coordinator` has handled `msg`, or `None` if it responds with an error.
-    pub(crate) fn accepting(&self, coordinator: &Coordinator, msg: Msg) -> Option<Coordinator> {
+    #[must_use]
+    pub fn accepting(&self, coordinator: &Coordinator, msg: Msg) -> Option<Coordinator> {
         let mut broker = Broker { now: *coordinator, held: None };
         let effect = broker.step(&self.setting, Input::Message(1, msg));
         let is_rejected = effect.sends.first().map_or(effect.refused, |(_, response)| response.error().is_some());

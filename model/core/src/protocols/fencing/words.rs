@@ -6,7 +6,7 @@ use super::partitions::Partitions;
 
 /// Returns the name of the member in `slot`: the consumer's letter, plus a number after a restart (`a`, `a2`).
 #[must_use]
-pub(crate) fn member(members: u8, slot: u8) -> String {
+pub fn member(members: u8, slot: u8) -> String {
     let consumer = char::from(b'a' + slot % members);
     match slot / members {
         0 => consumer.to_string(),
@@ -16,7 +16,7 @@ pub(crate) fn member(members: u8, slot: u8) -> String {
 
 /// Describes a message and its main fields in one line.
 #[must_use]
-pub(crate) fn message(setting: &Setting, msg: &Msg) -> String {
+pub fn message(setting: &Setting, msg: &Msg) -> String {
     let topics = setting.bounds.topics;
     message_words(setting.bounds.members, msg, |partitions| topics.words(partitions))
 }

@@ -13,10 +13,10 @@ use crate::engine::copying::clone_by_field;
 use crate::protocols::shared::corruption;
 use crate::protocols::shared::one_actor::push_if;
 
-pub(crate) type Broker = u8;
+pub type Broker = u8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Step {
+pub enum Step {
     /// The leader appends a batch of one record.
     Write(Key),
     /// The leader appends a batch with the first key and the last one.
@@ -47,7 +47,8 @@ pub(crate) enum Step {
 
 impl Step {
     /// The broker that acts, or `None` for the leader.
-    pub(crate) fn broker(self) -> Option<Broker> {
+    #[must_use]
+    pub fn broker(self) -> Option<Broker> {
         match self {
             Self::Write(_) | Self::WritePair | Self::WriteInTransaction | Self::Abort | Self::Delete(_) => None,
             Self::Fetch(broker)
@@ -64,14 +65,14 @@ impl Step {
 }
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Replica {
-    pub(crate) log: Log,
-    pub(crate) in_isr: bool,
+pub struct Replica {
+    pub log: Log,
+    pub in_isr: bool,
     /// The log end offset that the leader has recorded for this follower in its epoch. It is 0 outside the ISR, where it
     /// decides nothing.
     pub(crate) position: Offset,
     /// The fetcher has dropped the partition until the next leader epoch.
-    pub(crate) failed: bool,
+    pub failed: bool,
     /// The leader has accepted a fetch in this epoch. Only `discards_unchecked_log` records it.
     pub(crate) checked: bool,
     /// The checkpointed log start offset and high watermark.
@@ -99,10 +100,10 @@ impl Replica {
 }
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Cluster {
+pub struct Cluster {
     pub(crate) replicas: Vec<Replica>,
-    pub(crate) leader: Broker,
-    pub(crate) epoch: Epoch,
+    pub leader: Broker,
+    pub epoch: Epoch,
     /// The leader's log end offset when it was elected.
     pub(crate) epoch_start: Offset,
     /// True once a leader has appended the transaction's record.
@@ -117,7 +118,8 @@ clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, transaction_began
 
 impl Cluster {
     /// Broker A leads in epoch 0, and all logs are empty.
-    pub(crate) fn empty(setting: &Setting) -> Self {
+    #[must_use]
+    pub fn empty(setting: &Setting) -> Self {
         let Bounds { brokers, outside, .. } = setting.bounds;
         let mut replicas: Vec<_> = (0..brokers).map(|broker| Replica::new(broker < brokers - outside)).collect();
         replicas[0].log.assign_epoch(0, 0);
@@ -136,7 +138,7 @@ impl Cluster {
     }
 
     /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
-    pub(crate) fn prelude(bounds: &Bounds) -> Vec<Step> {
+    pub fn prelude(bounds: &Bounds) -> Vec<Step> {
         if !bounds.committed {
             return Vec::new();
         }
@@ -144,13 +146,15 @@ impl Cluster {
         std::iter::once(Step::Write(0)).chain(fetches).collect()
     }
 
-    pub(crate) fn new(setting: &Setting) -> Self {
+    #[must_use]
+    pub fn new(setting: &Setting) -> Self {
         Self::prelude(&setting.bounds)
             .into_iter()
             .fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
     }
 
-    pub(crate) fn replica(&self, broker: Broker) -> &Replica {
+    #[must_use]
+    pub fn replica(&self, broker: Broker) -> &Replica {
         &self.replicas[usize::from(broker)]
     }
 
@@ -158,15 +162,16 @@ impl Cluster {
         &mut self.replicas[usize::from(broker)]
     }
 
-    pub(crate) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+    pub fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
         (0..).zip(&self.replicas)
     }
 
-    pub(crate) fn followers(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+    pub fn followers(&self) -> impl Iterator<Item = (Broker, &Replica)> {
         self.numbered().filter(|(broker, _)| *broker != self.leader)
     }
 
-    pub(crate) fn leader_log(&self) -> &Log {
+    #[must_use]
+    pub fn leader_log(&self) -> &Log {
         &self.replica(self.leader).log
     }
 
@@ -187,7 +192,8 @@ impl Cluster {
     }
 
     /// The steps that can happen and that change the state, in ascending order.
-    pub(crate) fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
+    #[must_use]
+    pub fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
         let (bounds, left, leading) = (&setting.bounds, &self.left, self.leader_log());
         let mut steps = SmallVec::<[Step; 24]>::new();
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
@@ -236,7 +242,7 @@ impl Cluster {
     }
 
     /// The entry point of every step. It runs the handlers, and then shows their result to the monitor.
-    pub(crate) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
+    pub fn take(&mut self, setting: &Setting, step: Step) -> Labels {
         #[cfg(test)]
         let old = self.clone();
         let (before, mut labels) = (Before::of(self, step), Labels::default());

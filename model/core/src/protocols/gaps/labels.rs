@@ -7,7 +7,7 @@ use crate::protocols::shared::label_set::LabelSet;
 #[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Label {
+pub enum Label {
     // The leader's response to a fetch.
     OutOfRange,
     Diverging,
@@ -46,7 +46,7 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-pub(crate) type Labels = LabelSet<Label>;
+pub type Labels = LabelSet<Label>;
 
 impl Labels {
     pub(super) fn note_refusal(&mut self, refusal: Response) {

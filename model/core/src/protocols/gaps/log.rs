@@ -13,7 +13,7 @@ use super::setting::{Mutant, Rules, Setting};
 use crate::engine::copying::clone_by_field;
 use crate::protocols::shared::bugs::Bugs;
 
-pub(crate) type Offset = u8;
+pub type Offset = u8;
 pub(super) type Epoch = u8;
 pub(crate) type Key = u8;
 
@@ -21,19 +21,19 @@ pub(crate) type Key = u8;
 pub(super) const TRANSACTIONAL: Key = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum Kind {
+pub enum Kind {
     Plain,
     Transactional,
     Abort,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Batch {
+pub struct Batch {
     pub(crate) base: Offset,
     /// The offset after the batch. The cleaner changes neither bound.
     pub(crate) next: Offset,
     pub(crate) epoch: Epoch,
-    pub(crate) kind: Kind,
+    pub kind: Kind,
     /// The keys of the records at `base` and after it, unless the cleaner has removed them.
     pub(crate) keys: [Option<Key>; 2],
 }
@@ -49,14 +49,14 @@ impl Hash for Batch {
 
 /// A leader writes each offset once in its epoch, so these two identify the record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Record {
-    pub(crate) offset: Offset,
-    pub(crate) epoch: Epoch,
-    pub(crate) key: Key,
+pub struct Record {
+    pub offset: Offset,
+    pub epoch: Epoch,
+    pub key: Key,
 }
 
 impl Batch {
-    pub(crate) fn records(self) -> impl Iterator<Item = Record> {
+    pub fn records(self) -> impl Iterator<Item = Record> {
         (self.base..)
             .zip(self.keys)
             .filter_map(move |(offset, key)| Some(Record { offset, epoch: self.epoch, key: key? }))
@@ -80,15 +80,15 @@ pub(crate) struct Segment {
 }
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Log {
+pub struct Log {
     /// The stored batches. Those below `start` stay until retention deletes their segments.
-    pub(crate) batches: SmallVec<[Batch; 6]>,
+    pub batches: SmallVec<[Batch; 6]>,
     pub(crate) segments: SmallVec<[Segment; 8]>,
     /// The leader epoch cache: each epoch with its start offset.
-    pub(crate) epochs: SmallVec<[(Epoch, Offset); 8]>,
-    pub(crate) start: Offset,
-    pub(crate) high_watermark: Offset,
-    pub(crate) end: Offset,
+    pub epochs: SmallVec<[(Epoch, Offset); 8]>,
+    pub start: Offset,
+    pub high_watermark: Offset,
+    pub end: Offset,
     /// The first offset of the open transaction.
     pub(crate) open: Option<Offset>,
     pub(super) recovery: RecoveryPoint,
@@ -120,7 +120,7 @@ impl Log {
     }
 
     /// The records from the log start offset on.
-    pub(crate) fn records(&self) -> impl Iterator<Item = Record> {
+    pub fn records(&self) -> impl Iterator<Item = Record> {
         self.batches.iter().flat_map(|batch| batch.records()).filter(|record| record.offset >= self.start)
     }
 
@@ -131,7 +131,8 @@ impl Log {
 
     /// The offset that Kafka stores with the file position of `offset` (`LogSegment#read`). It is lower inside a batch, and
     /// higher in a gap.
-    pub(crate) fn locate(&self, offset: Offset) -> Offset {
+    #[must_use]
+    pub fn locate(&self, offset: Offset) -> Offset {
         self.batch_from(offset).map_or(self.end, |batch| batch.base)
     }
 
@@ -203,7 +204,8 @@ impl Log {
     }
 
     /// The offset below which no transaction is undecided, as far as the replicated records show.
-    pub(crate) fn last_stable_offset(&self) -> Offset {
+    #[must_use]
+    pub fn last_stable_offset(&self) -> Offset {
         let first = self.open_at(self.high_watermark).map(|first| self.locate(first.max(self.start)));
         first.map_or(self.high_watermark, |first| first.min(self.high_watermark))
     }

@@ -12,18 +12,18 @@
 //! Read [`log`], [`fetch`] and [`cluster`] first, then [`monitor`] and [`violations`]. To see only Kafka's rules, skip the
 //! calls to [`fixes`] and [`labels`], and the guards that name a mutant.
 
-pub(crate) mod cluster;
+pub mod cluster;
 pub(crate) mod fetch;
 mod fixes;
-pub(crate) mod labels;
-pub(crate) mod log;
+pub mod labels;
+pub mod log;
 pub(crate) mod monitor;
 pub(crate) mod properties;
-pub(crate) mod setting;
-pub(crate) mod violations;
+pub mod setting;
+pub mod violations;
 
 use self::setting::Setting;
 use super::shared::one_actor::OneActor;
 
 /// The model of a log with gaps for one configuration.
-pub(crate) type Gaps = OneActor<Setting>;
+pub type Gaps = OneActor<Setting>;

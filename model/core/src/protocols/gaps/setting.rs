@@ -1,23 +1,23 @@
 //! The parameters of a run: rules, bugs and bounds.
 
-pub(crate) use fencepost_fixtures::variants::gaps::GapRules as Rules;
+pub use fencepost_fixtures::variants::gaps::GapRules as Rules;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumMessage, VariantArray};
 
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Setting {
-    pub(crate) rules: Rules,
-    pub(crate) bugs: Bugs<Mutant>,
-    pub(crate) bounds: Bounds,
+pub struct Setting {
+    pub rules: Rules,
+    pub bugs: Bugs<Mutant>,
+    pub bounds: Bounds,
 }
 
 /// A planted bug. Each comment is also its summary. The reference has a mutant of each name.
 #[derive(Debug, Default, Display, EnumMessage, VariantArray, enumset::EnumSetType)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Mutant {
+pub enum Mutant {
     /// No bug.
     #[default]
     None,
@@ -38,16 +38,16 @@ pub(crate) enum Mutant {
 /// The size of the cluster and the budget for each kind of event. `keys` in `configurations.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
-pub(crate) struct Bounds {
-    pub(crate) brokers: u8,
+pub struct Bounds {
+    pub brokers: u8,
     pub(crate) outside: u8,
-    pub(crate) min_isr: u8,
+    pub min_isr: u8,
     pub(crate) keys: u8,
     pub(crate) committed: bool,
-    pub(crate) unclean: bool,
+    pub unclean: bool,
     pub(crate) in_turn: bool,
     pub(crate) epoch_records: [u8; 4],
-    pub(crate) transaction: bool,
+    pub transaction: bool,
     pub(crate) budget: Budget,
 }
 

@@ -87,7 +87,8 @@ pub(crate) fn exposed_record(cluster: &Cluster) -> Option<(Broker, Offset)> {
 }
 
 /// A replica that stays behind, outside the ISR or with unreadable records, because no fetch changes anything.
-pub(crate) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Option<Broker> {
+#[must_use]
+pub fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Option<Broker> {
     let is_behind = |one: &Replica| one.failed || !one.in_isr || one.log.end != cluster.leader_log().end;
     let hides_records = || cluster.numbered().find(|(_, one)| one.log.high_watermark < one.log.end);
     let (stuck, _) = cluster.followers().find(|(_, replica)| is_behind(replica)).or_else(hides_records)?;

@@ -132,7 +132,8 @@ impl Log {
     }
 
     /// True if the log is empty, or only has a hole.
-    pub(crate) fn has_no_records(&self) -> bool {
+    #[must_use]
+    pub fn has_no_records(&self) -> bool {
         self.iter().next().is_none()
     }
 

@@ -35,16 +35,17 @@ impl<M: EnumSetType + Default> Bugs<M> {
     }
 
     /// The mutant that a trace's header names. A handler must ask [`Self::has`] instead.
-    pub(crate) fn first(self) -> Option<M> {
+    pub fn first(self) -> Option<M> {
         self.first
     }
 
-    pub(crate) fn iter(self) -> impl Iterator<Item = M> {
+    pub fn iter(self) -> impl Iterator<Item = M> {
         self.all.iter()
     }
 
     /// The same set with `new` in place of `old`. With the default value as `new`, it only removes `old`.
-    pub(crate) fn replacing(self, old: M, new: M) -> Self {
+    #[must_use]
+    pub fn replacing(self, old: M, new: M) -> Self {
         let all = self.first.into_iter().chain(self.all).map(|mutant| if mutant == old { new } else { mutant });
         Self::of(&all.collect::<Vec<_>>())
     }

@@ -37,7 +37,7 @@ impl<L: EnumSetType> LabelSet<L> {
     }
 
     /// The labels' positions in their enum, which has at most 256.
-    pub(crate) fn numbers(self) -> Vec<u16> {
+    pub fn numbers(self) -> Vec<u16> {
         let mut numbers = Vec::new();
         for (base, mut word) in [0, 64, 128, 192].into_iter().zip(self.0.as_array::<4>()) {
             while word != 0 {

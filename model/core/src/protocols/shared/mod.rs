@@ -5,5 +5,5 @@ pub mod bugs;
 #[cfg(test)]
 pub(crate) mod corruption;
 pub mod label_set;
-pub(crate) mod one_actor;
-pub(crate) mod steps;
+pub mod one_actor;
+pub mod steps;

@@ -20,7 +20,7 @@ use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 /// The rules, mutants and bounds of such a model. An item without a comment means the same as in [`Protocol`].
-pub(crate) trait ClusterModel: Clone + Debug + Send + Sync + 'static {
+pub trait ClusterModel: Clone + Debug + Send + Sync + 'static {
     type Cluster: Clone + Eq + Hash + Debug + Serialize + DeserializeOwned + Send + Sync;
     type Step: Copy + Ord + Hash + Debug + Serialize + DeserializeOwned + Send + Sync;
     type Label: EnumSetType + VariantNames;
@@ -36,6 +36,7 @@ pub(crate) trait ClusterModel: Clone + Debug + Send + Sync + 'static {
     fn take(&self, cluster: &mut Self::Cluster, step: Self::Step) -> LabelSet<Self::Label>;
 
     fn properties() -> &'static [Claim<OneActor<Self>>];
+    #[must_use]
     fn conditions() -> &'static [Condition<OneActor<Self>>] {
         &[]
     }
@@ -60,8 +61,8 @@ pub(crate) trait ClusterModel: Clone + Debug + Send + Sync + 'static {
 
 /// A [`ClusterModel`] for one configuration.
 #[derive(Clone, Debug)]
-pub(crate) struct OneActor<M: ClusterModel> {
-    pub(crate) variant: &'static str,
+pub struct OneActor<M: ClusterModel> {
+    pub variant: &'static str,
     node: Node<M>,
     is_unconditional: bool,
     events: Events<Self>,
@@ -75,7 +76,7 @@ impl<M: ClusterModel> OneActor<M> {
         Self { variant, node: Node(setting), is_unconditional: false, events: Events::new() }
     }
 
-    pub(crate) fn setting(&self) -> &M {
+    pub fn setting(&self) -> &M {
         &self.node.0
     }
 }
@@ -87,13 +88,13 @@ pub(in crate::protocols) fn push_if<A: Array>(steps: &mut SmallVec<A>, is_enable
     }
 }
 
-pub(crate) fn step_of<S: Copy>(action: &Action<(), S>) -> S {
+pub fn step_of<S: Copy>(action: &Action<(), S>) -> S {
     let Action::Timeout(_, step) = action else { unreachable!("the only actor sends no messages") };
     *step
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Node<M>(M);
+pub struct Node<M>(M);
 
 impl<M: ClusterModel> Actor for Node<M> {
     type Msg = ();

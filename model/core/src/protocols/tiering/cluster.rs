@@ -15,14 +15,14 @@ use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
 use crate::engine::copying::clone_by_field;
 
-pub(crate) type Broker = u8;
+pub type Broker = u8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Replica {
-    pub(crate) log: Log,
-    pub(crate) fetcher: Fetcher,
-    pub(crate) checkpoint: Checkpoint,
-    pub(crate) in_isr: bool,
+pub struct Replica {
+    pub log: Log,
+    pub fetcher: Fetcher,
+    pub checkpoint: Checkpoint,
+    pub in_isr: bool,
     /// The log end offset that the leader has recorded for this follower. It is 0 outside the ISR, where it decides nothing.
     pub(crate) position: Offset,
     /// True until a new fetcher gets a response that is no divergence. Only the rule `discards_unchecked_log` sets it.
@@ -43,26 +43,27 @@ impl Default for Replica {
 }
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Cluster {
+pub struct Cluster {
     pub(crate) replicas: List<Replica, { Bounds::MOST_BROKERS as usize }>,
-    pub(crate) leader: Broker,
-    pub(crate) epoch: Epoch,
+    pub leader: Broker,
+    pub epoch: Epoch,
     /// The leader's log end offset when its epoch began.
     pub(super) epoch_start: Offset,
     /// `remote.log.copy.disable`.
-    pub(crate) is_copy_disabled: bool,
-    pub(crate) copy_task: CopyTask,
-    pub(crate) expiration_task: ExpirationTask,
-    pub(crate) remote: Remote,
-    pub(crate) left: Budget,
-    pub(crate) history: History,
+    pub is_copy_disabled: bool,
+    pub copy_task: CopyTask,
+    pub expiration_task: ExpirationTask,
+    pub remote: Remote,
+    pub left: Budget,
+    pub history: History,
 }
 
 clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, is_copy_disabled, copy_task, expiration_task, remote, left, history);
 
 impl Cluster {
     /// Broker A leads in epoch 0, and all logs are empty.
-    pub(crate) fn empty(setting: &Setting) -> Self {
+    #[must_use]
+    pub fn empty(setting: &Setting) -> Self {
         let Bounds { brokers, outside, tiering, uploaded, budget: mut left, .. } = setting.bounds;
         (left.writes, left.rolls) = (left.writes + uploaded, left.rolls + uploaded * (brokers - outside));
         let mut cluster = Self {
@@ -82,7 +83,7 @@ impl Cluster {
     }
 
     /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
-    pub(crate) fn prelude(bounds: &Bounds) -> Vec<Step> {
+    pub fn prelude(bounds: &Bounds) -> Vec<Step> {
         let (isr, mut steps) = (0..bounds.brokers - bounds.outside, Vec::new());
         for offset in 0..bounds.uploaded {
             steps.push(Step::Write);
@@ -103,7 +104,8 @@ impl Cluster {
         prelude.into_iter().fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
     }
 
-    pub(crate) fn replica(&self, broker: Broker) -> &Replica {
+    #[must_use]
+    pub fn replica(&self, broker: Broker) -> &Replica {
         &self.replicas[usize::from(broker)]
     }
 
@@ -111,7 +113,7 @@ impl Cluster {
         &mut self.replicas[usize::from(broker)]
     }
 
-    pub(crate) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+    pub fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
         (0..).zip(&*self.replicas)
     }
 
@@ -119,11 +121,13 @@ impl Cluster {
         self.numbered().filter(|(broker, _)| *broker != self.leader)
     }
 
-    pub(crate) fn leader_log(&self) -> &Log {
+    #[must_use]
+    pub fn leader_log(&self) -> &Log {
         &self.replica(self.leader).log
     }
 
-    pub(crate) fn is_tiered(&self) -> bool {
+    #[must_use]
+    pub fn is_tiered(&self) -> bool {
         self.leader_log().is_tiered
     }
 
@@ -211,7 +215,8 @@ impl Cluster {
     }
 
     /// The offset up to which the replica's next pass of local retention finds records too old: its first segment's end, or 0.
-    pub(crate) fn locally_expired(&self, broker: Broker, setting: &Setting) -> Offset {
+    #[must_use]
+    pub fn locally_expired(&self, broker: Broker, setting: &Setting) -> Offset {
         let log = &self.replica(broker).log;
         let next = log.segments[1].base;
         // Kafka's local retention by size sees only the local segments.

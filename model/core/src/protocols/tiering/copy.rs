@@ -11,11 +11,11 @@ use super::setting::{Context, Mutant, Setting};
 
 /// A new epoch for the same leader keeps the task. A new leader, a restart or a switch of the settings starts a new one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct CopyTask {
+pub struct CopyTask {
     /// The first offset to upload (`copiedOffsetOption` + 1). The task's first run finds it.
     pub(crate) cursor: Option<Offset>,
     /// The segment whose copy has started.
-    pub(crate) upload: Option<SegmentId>,
+    pub upload: Option<SegmentId>,
 }
 
 /// `findLogStartOffset`: the base of the first listed segment of the earliest epoch that has one.
@@ -53,7 +53,8 @@ pub(super) fn find_uploaded(log: &Log, view: &View<'_>, context: &mut Context<'_
 
 impl Cluster {
     /// True if the leader has a copy task.
-    pub(crate) fn copies(&self) -> bool {
+    #[must_use]
+    pub fn copies(&self) -> bool {
         self.is_tiered() && !self.is_copy_disabled
     }
 

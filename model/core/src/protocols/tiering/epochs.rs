@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::list::List;
 
-pub(crate) type Offset = u8;
+pub type Offset = u8;
 pub(super) type Epoch = u8;
 
 /// The longest log.
@@ -15,10 +15,11 @@ pub(super) const MOST_EPOCHS: usize = 16;
 /// Each epoch with its start offset. Both rise strictly, so only the last epoch can be empty, and Kafka's
 /// `buildFilteredLeaderEpochMap` would change nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Epochs(List<(Epoch, Offset), { MOST_RECORDS + 1 }>);
+pub struct Epochs(List<(Epoch, Offset), { MOST_RECORDS + 1 }>);
 
 impl Epochs {
-    pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> {
+    #[must_use]
+    pub fn entries(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> {
         self.0.iter().copied()
     }
 

@@ -15,11 +15,11 @@ use super::remote::{Segment, SegmentId, SegmentIds, State, Update, View};
 use super::setting::{Context, Mutant, Setting};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct ExpirationTask {
+pub struct ExpirationTask {
     /// The segments that the current run has yet to delete.
     pub(crate) chosen: SegmentIds,
     /// True if the deletion of the first of them has started.
-    pub(crate) is_deleting: bool,
+    pub is_deleting: bool,
     /// The epochs of all remote segments at the start of the run, one bit for each. The run's last part empties the set.
     remote_epochs: u16,
     /// `isAllSegmentsValid`. Once it is set, the task takes the size of every finished segment without checking its epochs.
@@ -28,7 +28,7 @@ pub(crate) struct ExpirationTask {
 
 impl ExpirationTask {
     /// The record that the run writes next.
-    pub(crate) fn next_update(&self) -> Option<Update> {
+    pub fn next_update(&self) -> Option<Update> {
         let state = if self.is_deleting { State::DeleteFinished } else { State::DeleteStarted };
         self.chosen.first().map(|id| Update { id: *id, state })
     }

@@ -20,14 +20,14 @@ use super::setting::{Context, Mutant};
 
 /// `PartitionFetchState`. It differs from the log's end after a failed bootstrap.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Fetcher {
+pub struct Fetcher {
     pub(crate) offset: Offset,
     pub(crate) last_epoch: Option<Epoch>,
-    pub(crate) stage: Stage,
+    pub stage: Stage,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum Stage {
+pub enum Stage {
     #[default]
     Fetching,
     NeedsEpochs(SegmentId),
@@ -42,7 +42,8 @@ impl Fetcher {
     }
 
     /// The segment from which the follower bootstraps.
-    pub(crate) fn download(self) -> Option<SegmentId> {
+    #[must_use]
+    pub fn download(self) -> Option<SegmentId> {
         match self.stage {
             Stage::NeedsEpochs(id) | Stage::NeedsSnapshot(id) => Some(id),
             Stage::Fetching | Stage::Failed => None,

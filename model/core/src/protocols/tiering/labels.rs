@@ -5,7 +5,7 @@ use crate::protocols::shared::label_set::LabelSet;
 #[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Label {
+pub enum Label {
     // A fetch.
     Joins,
     /// The follower joins the ISR with a higher log start offset than the leader's.

@@ -16,7 +16,7 @@ use super::list::List;
 use super::setting::{Context, Mutant};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) enum Kind {
+pub enum Kind {
     #[default]
     Plain,
     /// A record of the only transactional producer.
@@ -26,9 +26,9 @@ pub(crate) enum Kind {
 
 /// A leader writes each offset once in its epoch, so two records at one offset differ in their epochs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Record {
-    pub(crate) epoch: Epoch,
-    pub(crate) kind: Kind,
+pub struct Record {
+    pub epoch: Epoch,
+    pub kind: Kind,
 }
 
 impl Record {
@@ -52,37 +52,37 @@ pub(super) fn replay(records: &[Record], from: Offset, open: Option<Offset>) -> 
 
 /// An entry of a transaction index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Aborted {
-    pub(crate) first: Offset,
-    pub(crate) marker: Offset,
+pub struct Aborted {
+    pub first: Offset,
+    pub marker: Offset,
 }
 
 pub(super) type Aborts = List<Aborted, 3>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct LocalSegment {
-    pub(crate) base: Offset,
+pub struct LocalSegment {
+    pub base: Offset,
     /// The producer snapshot at `base`: the first offset of the open transaction.
     pub(crate) snapshot: Option<Offset>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Log {
+pub struct Log {
     /// The replica has only the records from its first segment on. The earlier ones are those that its log continues, which
     /// the properties need.
-    pub(crate) records: Records,
-    pub(crate) segments: List<LocalSegment, { MOST_RECORDS + 1 }>,
-    pub(crate) epochs: Epochs,
+    pub records: Records,
+    pub segments: List<LocalSegment, { MOST_RECORDS + 1 }>,
+    pub epochs: Epochs,
     /// `remote.storage.enable`.
-    pub(crate) is_tiered: bool,
-    pub(crate) start: Offset,
+    pub is_tiered: bool,
+    pub start: Offset,
     /// Kafka keeps this apart from the first segment's base, and does not update it at every change of the segments.
-    pub(crate) local_start: Offset,
+    pub local_start: Offset,
     /// The replica believes that every offset below this one is uploaded (`highestOffsetInRemoteStorage` + 1). A restart resets it.
-    pub(crate) uploaded: Offset,
-    pub(crate) high_watermark: Offset,
+    pub uploaded: Offset,
+    pub high_watermark: Offset,
     /// The producer state: the first offset of the open transaction.
-    pub(crate) open: Option<Offset>,
+    pub open: Option<Offset>,
     /// The transaction indexes of the local segments.
     pub(crate) aborts: Aborts,
 }
@@ -103,12 +103,14 @@ impl Log {
         }
     }
 
-    pub(crate) fn end(&self) -> Offset {
+    #[must_use]
+    pub fn end(&self) -> Offset {
         self.records.length()
     }
 
     /// The first offset on the local disk.
-    pub(crate) fn base(&self) -> Offset {
+    #[must_use]
+    pub fn base(&self) -> Offset {
         self.segments[0].base
     }
 
@@ -301,7 +303,8 @@ impl Log {
     }
 
     /// True if the result of a crash depends on how many segments the broker has flushed. The model supposes all closed ones.
-    pub(crate) fn depends_on_recovery_point(&self, start: Offset) -> bool {
+    #[must_use]
+    pub fn depends_on_recovery_point(&self, start: Offset) -> bool {
         let active = self.segments.len() - 1;
         (0..active).any(|first| self.recovered(first, start) != self.recovered(active, start))
     }
@@ -336,7 +339,7 @@ impl Log {
 
 /// The contents of a broker's checkpoint files.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Checkpoint {
-    pub(crate) start: Offset,
+pub struct Checkpoint {
+    pub start: Offset,
     pub(crate) high_watermark: Offset,
 }

@@ -17,26 +17,26 @@
 //!
 //! Read [`steps`] and [`cluster`] first, then the files above, then [`violations`].
 
-pub(crate) mod cluster;
+pub mod cluster;
 pub(crate) mod copy;
-pub(crate) mod epochs;
+pub mod epochs;
 pub(crate) mod expiration;
-pub(crate) mod fetch;
-pub(crate) mod labels;
+pub mod fetch;
+pub mod labels;
 pub(crate) mod list;
-pub(crate) mod log;
+pub mod log;
 mod monitor;
 pub(crate) mod promises;
 pub(crate) mod properties;
-pub(crate) mod read;
-pub(crate) mod remote;
-pub(crate) mod setting;
-pub(crate) mod steps;
+pub mod read;
+pub mod remote;
+pub mod setting;
+pub mod steps;
 pub(crate) mod unclean;
-pub(crate) mod violations;
+pub mod violations;
 
 use self::setting::Setting;
 use super::shared::one_actor::OneActor;
 
 /// The model of tiered storage for one configuration.
-pub(crate) type Tiering = OneActor<Setting>;
+pub type Tiering = OneActor<Setting>;

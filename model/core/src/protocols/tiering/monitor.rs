@@ -13,7 +13,7 @@ use super::setting::{Context, Setting};
 use super::steps::Step;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct History {
+pub struct History {
     /// The records that a leader's high watermark has passed, except those that an unclean election has dropped.
     pub(crate) committed: Records,
     /// The records below this offset may be gone. All properties about records need it.
@@ -24,7 +24,7 @@ pub(crate) struct History {
 
 impl Cluster {
     /// Takes a step that [`Self::steps`] or [`Self::routine`] offers.
-    pub(crate) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
+    pub fn take(&mut self, setting: &Setting, step: Step) -> Labels {
         #[cfg(test)]
         let before = self.clone();
         let (mut context, mut history) = (Context::new(setting), self.history);
@@ -40,7 +40,7 @@ impl Cluster {
 
 impl History {
     /// True if the last of `records`, and so each of them, is older than `retention.ms`.
-    pub(crate) fn is_expired(&self, records: &[Record]) -> bool {
+    pub fn is_expired(&self, records: &[Record]) -> bool {
         records.last().is_none_or(|last| (last.epoch, records.len()) <= (self.horizon.0, self.horizon.1.into()))
     }
 

@@ -7,30 +7,25 @@ use super::remote::{SegmentId, View};
 use super::setting::{Mutant, Setting};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Isolation {
+pub enum Isolation {
     ReadUncommitted,
     ReadCommitted,
 }
 
 /// A response that is as long as Kafka allows. It never passes the end of its segment.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Fetched {
+pub struct Fetched {
     /// The response has those from the fetch offset up to `next`.
-    pub(crate) records: Records,
-    pub(crate) next: Offset,
+    pub records: Records,
+    pub next: Offset,
     /// The remote segment that was read.
     pub(crate) source: Option<SegmentId>,
-    pub(crate) aborts: Vec<Aborted>,
+    pub aborts: Vec<Aborted>,
 }
 
 /// Handles a consumer's fetch. Returns `None` for `OFFSET_OUT_OF_RANGE`.
-pub(crate) fn fetch(
-    log: &Log,
-    view: &View<'_>,
-    offset: Offset,
-    isolation: Isolation,
-    setting: &Setting,
-) -> Option<Fetched> {
+#[must_use]
+pub fn fetch(log: &Log, view: &View<'_>, offset: Offset, isolation: Isolation, setting: &Setting) -> Option<Fetched> {
     let mut response = read_segment(log, view, offset, setting);
     if let Some(fetched) = &mut response {
         let is_isolated = isolation == Isolation::ReadCommitted;
@@ -49,7 +44,8 @@ pub(crate) fn fetch(
 }
 
 /// A [`fetch`] with `read_uncommitted`.
-pub(crate) fn read(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -> Option<Fetched> {
+#[must_use]
+pub fn read(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -> Option<Fetched> {
     fetch(log, view, offset, Isolation::ReadUncommitted, setting)
 }
 

@@ -22,8 +22,8 @@ pub(super) type SegmentIds = SmallVec<[SegmentId; 16]>;
 
 /// A segment's metadata and files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Segment {
-    pub(crate) base: Offset,
+pub struct Segment {
+    pub base: Offset,
     /// The uploader's records up to the segment's end. The segment has those from `base` on.
     pub(crate) records: Records,
     /// The epochs in the metadata. They come from the uploader's cache, so they can begin above `base`.
@@ -37,7 +37,8 @@ pub(crate) struct Segment {
 
 impl Segment {
     /// The offset after the segment.
-    pub(crate) fn next(&self) -> Offset {
+    #[must_use]
+    pub fn next(&self) -> Offset {
         self.records.length()
     }
 
@@ -58,7 +59,7 @@ impl Segment {
 
 /// `RemoteLogSegmentState`. A segment passes them in this order, and may skip `CopyFinished`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum State {
+pub enum State {
     #[default]
     CopyStarted,
     CopyFinished,
@@ -68,9 +69,9 @@ pub(crate) enum State {
 
 /// A record of the metadata log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Update {
-    pub(crate) id: SegmentId,
-    pub(crate) state: State,
+pub struct Update {
+    pub id: SegmentId,
+    pub state: State,
 }
 
 /// What an index knows of one segment. The sets have one bit per epoch.
@@ -149,7 +150,7 @@ impl Index {
 }
 
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Remote {
+pub struct Remote {
     /// Every segment whose copy has started, by its id.
     pub(crate) segments: Vec<Segment>,
     /// The index of the records that all brokers have read.
@@ -159,7 +160,7 @@ pub(crate) struct Remote {
     /// For each broker, the number of records that it has yet to read.
     lags: [u8; Bounds::MOST_BROKERS as usize],
     /// The records that a task has sent, but no longer waits for. Each can still reach the log.
-    pub(crate) in_flight: SmallVec<[Update; 8]>,
+    pub in_flight: SmallVec<[Update; 8]>,
 }
 
 clone_by_field!(Remote: segments, index, lags; lists: recent, in_flight);
@@ -169,7 +170,8 @@ impl Remote {
         &self.segments[usize::from(id)]
     }
 
-    pub(crate) fn lag(&self, broker: Broker) -> u8 {
+    #[must_use]
+    pub fn lag(&self, broker: Broker) -> u8 {
         self.lags[usize::from(broker)]
     }
 
@@ -210,7 +212,8 @@ impl Remote {
     }
 
     /// The broker's index.
-    pub(crate) fn view<'a>(&'a self, broker: Broker, setting: &'a Setting) -> View<'a> {
+    #[must_use]
+    pub fn view<'a>(&'a self, broker: Broker, setting: &'a Setting) -> View<'a> {
         self.view_before(self.lag(broker), setting)
     }
 
@@ -237,18 +240,20 @@ impl Remote {
 }
 
 /// The queries of `RemoteLogMetadataManager` on one broker.
-pub(crate) struct View<'a> {
+pub struct View<'a> {
     segments: &'a [Segment],
     index: Cow<'a, Index>,
     setting: &'a Setting,
 }
 
 impl<'a> View<'a> {
-    pub(crate) fn segment(&self, id: SegmentId) -> &'a Segment {
+    #[must_use]
+    pub fn segment(&self, id: SegmentId) -> &'a Segment {
         &self.segments[usize::from(id)]
     }
 
-    pub(crate) fn state(&self, id: SegmentId) -> State {
+    #[must_use]
+    pub fn state(&self, id: SegmentId) -> State {
         self.index.entries[usize::from(id)].state
     }
 
@@ -262,7 +267,7 @@ impl<'a> View<'a> {
     }
 
     /// `listRemoteLogSegments` for the partition.
-    pub(crate) fn all(&self) -> impl Iterator<Item = SegmentId> {
+    pub fn all(&self) -> impl Iterator<Item = SegmentId> {
         self.ids(|entry| entry.state != State::DeleteFinished)
     }
 

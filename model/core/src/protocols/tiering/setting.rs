@@ -11,11 +11,11 @@ use super::steps::Step;
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Setting {
-    pub(crate) rules: Rules,
+pub struct Setting {
+    pub rules: Rules,
     /// An old release has several.
-    pub(crate) bugs: Bugs<Mutant>,
-    pub(crate) bounds: Bounds,
+    pub bugs: Bugs<Mutant>,
+    pub bounds: Bounds,
 }
 
 /// The setting of a step, and the labels of the branches that it has taken.
@@ -48,11 +48,11 @@ impl<'a> Context<'a> {
 
 /// The fixes for tiered storage, and those of the model `gaps` that concern the log start offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct Rules {
+pub struct Rules {
     #[serde(flatten)]
-    pub(crate) tiering: TieringRules,
+    pub tiering: TieringRules,
     /// The log start offset is written to its checkpoint file when it changes, and when tiering is switched on.
-    pub(crate) checkpoints_log_start: bool,
+    pub checkpoints_log_start: bool,
     /// A follower joins the ISR only once its log start offset has reached the leader's.
     pub(super) isr_needs_log_start: bool,
     /// A follower discards its log if, at its first fetch of an epoch, the leader has deleted all of it.
@@ -61,9 +61,10 @@ pub(crate) struct Rules {
 
 impl Rules {
     pub(crate) const KAFKA: Self = Self::of(TieringRules::KAFKA, GapRules::KAFKA);
-    pub(crate) const FIXED: Self = Self::of(TieringRules::FIXED, GapRules::FIXED);
+    pub const FIXED: Self = Self::of(TieringRules::FIXED, GapRules::FIXED);
 
-    pub(crate) const fn of(tiering: TieringRules, gaps: GapRules) -> Self {
+    #[must_use]
+    pub const fn of(tiering: TieringRules, gaps: GapRules) -> Self {
         let GapRules { checkpoints_log_start, isr_needs_log_start, discards_unchecked_log, .. } = gaps;
         Self { tiering, checkpoints_log_start, isr_needs_log_start, discards_unchecked_log }
     }
@@ -73,7 +74,7 @@ impl Rules {
 #[derive(Debug, Default, Display, EnumMessage, VariantArray, enumset::EnumSetType)]
 #[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Mutant {
+pub enum Mutant {
     /// No bug.
     #[default]
     None,
@@ -112,15 +113,15 @@ pub(crate) enum Mutant {
 /// The size of the cluster and the budget for each kind of event. `keys.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
-pub(crate) struct Bounds {
-    pub(crate) brokers: u8,
+pub struct Bounds {
+    pub brokers: u8,
     pub(crate) outside: u8,
-    pub(crate) tiering: bool,
+    pub tiering: bool,
     pub(crate) uploaded: u8,
-    pub(crate) unclean: bool,
-    pub(crate) late_metadata: bool,
-    pub(crate) last_tiered: bool,
-    pub(crate) retention_size: Option<u8>,
+    pub unclean: bool,
+    pub late_metadata: bool,
+    pub last_tiered: bool,
+    pub retention_size: Option<u8>,
     pub(crate) budget: Budget,
 }
 
@@ -143,7 +144,7 @@ impl Bounds {
 
 /// How often each kind of event can still happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Budget {
+pub struct Budget {
     pub(crate) writes: u8,
     pub(crate) transactional: u8,
     pub(crate) rolls: u8,
@@ -155,7 +156,7 @@ pub(crate) struct Budget {
     pub(crate) new_replicas: u8,
     pub(crate) restarts: u8,
     pub(crate) crashes: u8,
-    pub(crate) store_failures: u8,
+    pub store_failures: u8,
     pub(crate) late_records: u8,
     pub(crate) switches: u8,
     pub(crate) copy_switches: u8,

@@ -11,7 +11,7 @@ use super::setting::Setting;
 use crate::protocols::shared::one_actor::push_if;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) enum Step {
+pub enum Step {
     /// The leader appends a record.
     Write,
     /// The leader appends a record that opens or continues a transaction.
@@ -75,7 +75,8 @@ pub(crate) type Steps = SmallVec<[Step; 32]>;
 impl Step {
     /// The broker that acts, or `None` for the leader.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(crate) fn broker(self) -> Option<Broker> {
+    #[must_use]
+    pub fn broker(self) -> Option<Broker> {
         match self {
             Self::Fetch(broker)
             | Self::Download(broker)
@@ -114,7 +115,8 @@ impl Step {
 
 impl Cluster {
     /// The steps that can happen and that change the state, in ascending order.
-    pub(crate) fn steps(&self, setting: &Setting) -> Steps {
+    #[must_use]
+    pub fn steps(&self, setting: &Setting) -> Steps {
         let mut steps = self.routine();
         // Local retention can be infinite, so it is not routine.
         steps
@@ -128,7 +130,8 @@ impl Cluster {
     }
 
     /// The steps that the brokers take again and again without a cause from outside. Some of them may change nothing.
-    pub(crate) fn routine(&self) -> Steps {
+    #[must_use]
+    pub fn routine(&self) -> Steps {
         let mut steps = Steps::new();
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         let (task, has_segments) = (self.copy_task, self.is_tiered() && !self.remote.segments.is_empty());

@@ -153,7 +153,7 @@ fn is_at_rest(cluster: &Cluster, setting: &Setting) -> bool {
 }
 
 /// The routine steps that change something, taken in turns, until the brokers rest or repeat a state.
-pub(crate) fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(Step)) -> Cluster {
+pub fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(Step)) -> Cluster {
     let (mut cluster, mut seen) = (cluster.clone(), Vec::new());
     while !seen.contains(&cluster) {
         seen.push(cluster.clone());
@@ -169,7 +169,8 @@ pub(crate) fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(
 }
 
 /// A follower that never catches up. Either the brokers rest, or they repeat a bootstrap forever.
-pub(crate) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
+#[must_use]
+pub fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
     let lagging = |cluster: &Cluster| {
         let mut followers = cluster.followers();
         let (broker, replica) = followers.find(|(_, one)| !one.in_isr || one.position < cluster.leader_log().end())?;
@@ -183,7 +184,8 @@ pub(crate) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// At rest, a decided record in one of the leader's closed segments that the remote tier does not serve.
-pub(crate) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
+#[must_use]
+pub fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (log, view) = (cluster.leader_log(), cluster.remote.latest(setting));
     let stable = replay(&log.records, log.start, None).unwrap_or(log.end()).min(log.last_stable_offset());
     let closed = log.segments.iter().map(|segment| segment.base).rfind(|base| *base <= stable)?;
@@ -195,7 +197,8 @@ pub(crate) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// At rest, and with every remote segment expired, a log start offset below the end of one that has only committed records.
-pub(crate) fn overdue_segment(cluster: &Cluster, setting: &Setting) -> Culprit {
+#[must_use]
+pub fn overdue_segment(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (log, view, history) = (cluster.leader_log(), cluster.remote.latest(setting), &cluster.history);
     let segment = view.segment(view.lookup(log.epochs.at(log.start)?, log.start)?);
     // Kafka stops at the first segment that has not expired, and two segments can begin at one offset.

@@ -8,6 +8,8 @@ use fencepost_fixtures::trace::Protocol as ProtocolName;
 use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::ActionOf;
 use crate::harness::shared::scenario::{Scenario, Scenarios};
 use crate::protocols::compaction::bounds::{Bounds, Isolation};
 use crate::protocols::compaction::mutant::Mutant;
@@ -65,6 +67,15 @@ impl Catalogue for Compaction {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        let rules = rules(ORACLE).expect("the fixed variant exists");
+        Some((ORACLE, Self::new(Setting { rules, bugs: Bugs::default(), ..self.setting })))
+    }
+
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        same_kind(one, other)
     }
 }

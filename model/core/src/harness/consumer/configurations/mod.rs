@@ -5,12 +5,16 @@ pub(super) mod mutants;
 pub mod scenarios;
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::{ConsumerRules, Rules, find};
+use fencepost_fixtures::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Rules, find};
 
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::{Action, ActionOf};
 use crate::harness::shared::scenario::{Scenario, Scenarios};
 use crate::protocols::consumer::bounds::{Bounds, Start};
+use crate::protocols::consumer::message::{Target, Timer};
 use crate::protocols::consumer::mutant::Mutant;
+use crate::protocols::consumer::words::place;
 use crate::protocols::consumer::{Consumer, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
@@ -74,6 +78,47 @@ impl Catalogue for Consumer {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals::goals()
+        super::goals::goals()
     }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        let variant = fixed_variant(self);
+        Some((variant, Self::new(variant, under(&self.setting, variant))))
+    }
+
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        match (one, other) {
+            (Action::Timeout(_, Timer::Seek(Target::Nearest)), Action::Timeout(_, Timer::Seek(Target::Stored))) => true,
+            // All brokers are one actor, so compare the broker that each message names instead of its destination.
+            (Action::Deliver(one), Action::Deliver(other)) if place(&one.msg) != place(&other.msg) => false,
+            _ => same_kind(one, other),
+        }
+    }
+}
+
+/// The same bounds under another variant, without a mutant.
+#[must_use]
+pub fn under(setting: &Setting, variant: &'static str) -> Setting {
+    Setting { rules: rules(variant).expect("every variant has rules"), bugs: Bugs::default(), ..*setting }
+}
+
+/// Returns the variant that supplies the correct responses for a counterexample. It is not always the fixed variant,
+/// which remembers only one epoch and offset.
+fn fixed_variant(Consumer { setting, variant, .. }: &Consumer) -> &'static str {
+    let broken = ConsumerRules { classic_seek: false, ..setting.rules };
+    let repaired = match broken.detection {
+        _ if !setting.bugs.is_empty() => return variant,
+        // The fetch after a seek needs a leader epoch. After `findOffsets`, only a client that remembers past epochs
+        // can supply one.
+        Detection::LeaderNotAfterSeek => {
+            let memory = if broken.lookup == Lookup::FindThenSeek { EpochMemory::UntilRestart } else { broken.memory };
+            ConsumerRules { detection: Detection::Leader, memory, ..broken }
+        }
+        _ if broken.memory == EpochMemory::UntilRestart => {
+            ConsumerRules { detection: Detection::Validation, memory: EpochMemory::Kept, ..broken }
+        }
+        _ => return ORACLE,
+    };
+    let mut names = variants::of(Protocol::Consumer).map(|variant| variant.name);
+    names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
 }

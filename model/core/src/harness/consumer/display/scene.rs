@@ -13,7 +13,7 @@ use crate::protocols::consumer::message::{Fetched, Msg, NOBODY, Timer};
 use crate::protocols::consumer::words::{broker, epoch, leader};
 use crate::protocols::consumer::{Consumer, Done};
 
-pub(super) const CONSUMER: &str = "consumer";
+pub(crate) const CONSUMER: &str = "consumer";
 const APPLICATION: &str = "application";
 
 pub(crate) fn scene(protocol: &Consumer, walk: &Walk<Consumer>) -> Scene {

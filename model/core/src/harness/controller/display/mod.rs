@@ -22,7 +22,8 @@ const OPERATOR: &str = "operator";
 const PRODUCER: &str = "producer";
 const PENDING_DELETION: &str = "pending DeleteRecords";
 
-pub(super) fn name(broker: u8) -> &'static str {
+#[must_use]
+pub fn name(broker: u8) -> &'static str {
     NAMES[usize::from(broker)]
 }
 

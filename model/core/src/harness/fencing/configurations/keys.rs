@@ -24,7 +24,7 @@ impl Tunable for Fencing {
     type Mutant = Mutant;
     type Rules = FencingRules;
 
-    const FIXED: &'static str = crate::harness::fencing::export::ORACLE;
+    const FIXED: &'static str = super::ORACLE;
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()

@@ -7,10 +7,12 @@ pub mod scenarios;
 use fencepost_fixtures::trace::Protocol as ProtocolName;
 use fencepost_fixtures::variants::{FencingRules, Rules, find};
 
-use super::export::ORACLE;
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::{Action, ActionOf};
 use crate::harness::shared::scenario::{Scenario, Scenarios};
 use crate::protocols::fencing::bounds::Bounds;
+use crate::protocols::fencing::message::Msg;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Topics;
 use crate::protocols::fencing::{Fencing, Setting};
@@ -36,6 +38,15 @@ const GENERAL: Bounds = Bounds { topics: Topics { t: 1, u: 0 }, targets: 0, comm
 /// A partition moves, and a session times out, while commits are in flight.
 const STARTER: Bounds = Bounds { targets: 1, sessions: 1, ..Bounds::BASE };
 
+/// The name of the fixed variant. It supplies the correct responses for each counterexample.
+pub const ORACLE: &str = "assignment-epoch-owned";
+
+/// The rules of the fixed variant.
+#[must_use]
+pub fn fixed_rules() -> FencingRules {
+    rules(ORACLE).expect("the fixed variant exists")
+}
+
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [scenarios::base, scenarios::larger, mutants::scenarios];
@@ -43,7 +54,32 @@ impl Catalogue for Fencing {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        let broken = self.setting;
+        // The fixed variant changes only the coordinator, so a bug that is planted in the client stays.
+        let setting = if broken.bugs.iter().any(Mutant::is_clients) {
+            Setting { rules: FencingRules { client: broken.rules.client, ..fixed_rules() }, ..broken }
+        } else {
+            Setting { rules: fixed_rules(), bugs: Bugs::default(), ..broken }
+        };
+        Some((ORACLE, Self::new(setting)))
+    }
+
+    /// True if two actions stand for the same choice. Commits must also have the same id, and new targets the same
+    /// assignment.
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        let identity = |action: &ActionOf<Self>| match action {
+            Action::Deliver(envelope) | Action::Drop(envelope) => match envelope.msg {
+                Msg::Commit(commit) | Msg::TxnCommit(commit) | Msg::Hand(commit) => u16::from(commit.id),
+                Msg::Target(target) => target,
+                _ => 0,
+            },
+            Action::Timeout(..) => 0,
+        };
+        same_kind(one, other) && identity(one) == identity(other)
     }
 }
 

@@ -6,8 +6,8 @@
 use fencepost_fixtures::variants::Release;
 
 use super::List;
+use super::ORACLE;
 use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::harness::fencing::export::ORACLE;
 use crate::protocols::fencing::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
 use crate::protocols::fencing::partitions::Topics;
 

@@ -31,11 +31,13 @@ const EFFECTS: &[(Label, &str)] = &[
     (Label::StartForgotten, "the log start falls back to its checkpoint"),
 ];
 
-pub(super) fn broker(broker: Broker) -> String {
+#[must_use]
+pub fn broker(broker: Broker) -> String {
     char::from(b'A' + broker).to_string()
 }
 
-pub(super) fn key(key: Key) -> &'static str {
+#[must_use]
+pub fn key(key: Key) -> &'static str {
     ["x", "y", "t"][usize::from(key)]
 }
 

@@ -12,10 +12,13 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::{ReplicationRules, Rules, find};
 
 use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
+use crate::engine::repeat::same_kind;
+use crate::engine::world::{Action, ActionOf};
 use crate::harness::THREE_BROKER_STARTER;
 use crate::harness::shared::scenario::{Scenario, Scenarios};
 use crate::protocols::replication::bounds::{Bounds, led_by};
 use crate::protocols::replication::log::MAX_BROKERS;
+use crate::protocols::replication::message::Timer;
 use crate::protocols::replication::mutant::Mutant;
 use crate::protocols::replication::{Replication, Setting};
 use crate::protocols::shared::bugs::Bugs;
@@ -107,7 +110,25 @@ impl Catalogue for Replication {
     }
 
     fn goals() -> Vec<Goal> {
-        super::export::goals::goals()
+        super::goals::goals()
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        // Turn off the old message formats too, because the fixed variant needs leader epochs in the records.
+        let bounds = Bounds { old_formats: 0, ..self.setting.bounds };
+        let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
+        let setting = Setting { rules, others: [None; MAX_BROKERS], bugs: Bugs::default(), bounds };
+        Some((ORACLE, Self::new(setting)))
+    }
+
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        match (one, other) {
+            (Action::Timeout(id, Timer::Apply(image)), Action::Timeout(other_id, Timer::Apply(other))) => {
+                id == other_id && image.index == other.index
+            }
+            (Action::Deliver(sent), Action::Deliver(other)) if sent.msg.connection() != other.msg.connection() => false,
+            _ => same_kind(one, other),
+        }
     }
 }
 

@@ -23,7 +23,8 @@ use crate::protocols::tiering::steps::Step;
 
 const COMMITTED: &str = "committed";
 
-pub(super) fn broker(broker: Broker) -> String {
+#[must_use]
+pub fn broker(broker: Broker) -> String {
     char::from(b'A' + broker).to_string()
 }
 

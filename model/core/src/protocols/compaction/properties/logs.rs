@@ -72,10 +72,8 @@ pub(super) fn isolates(model: &Compaction, broker: &Broker) -> bool {
 }
 
 /// Returns a readable aborted batch whose index entry a fetch does not reach, and the marker at which its search stops.
-pub(crate) fn unlisted_abort<'a>(
-    model: &Compaction,
-    Broker { log, truth, .. }: &'a Broker,
-) -> Option<(&'a Batch, &'a Batch)> {
+#[must_use]
+pub fn unlisted_abort<'a>(model: &Compaction, Broker { log, truth, .. }: &'a Broker) -> Option<(&'a Batch, &'a Batch)> {
     let is_readable = |batch: &Batch| !batch.is_empty() && (log.start..log.stable()).contains(&batch.base);
     let mut aborted = log.batches.iter().filter(|batch| truth.is_aborted(batch) && is_readable(batch));
     aborted.find_map(|batch| Some((batch, log.search_stops_before(&model.setting, batch)?)))

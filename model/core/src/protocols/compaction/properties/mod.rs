@@ -15,7 +15,7 @@ pub(crate) use self::convergence::has_waited;
 pub use self::convergence::is_quiescent;
 use self::convergence::{outlived, watched};
 pub(crate) use self::fetches::{WrongFetch, wrong_fetch};
-pub(crate) use self::logs::unlisted_abort;
+pub use self::logs::unlisted_abort;
 use self::logs::{
     clean_is_stable, clean_is_unique, end_is_known, idle_round_is_idle, index_complete, isolates, markers_outlive_data,
     replays, resurrected,

@@ -34,7 +34,8 @@ impl Client {
     }
 
     /// The position that the application has stored outside Kafka. Each commit replaces it.
-    pub(crate) fn stored_position(&self, setting: &Setting) -> (Offset, Epoch) {
+    #[must_use]
+    pub fn stored_position(&self, setting: &Setting) -> (Offset, Epoch) {
         let initial = if self.spent[Budget::Commits as usize] == 0 { setting.bounds.start.stored } else { None };
         initial.unwrap_or((self.committed.0, self.committed.1))
     }

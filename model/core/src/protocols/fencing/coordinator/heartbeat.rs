@@ -272,7 +272,7 @@ impl Coordinator {
     }
 
     /// Ends the assignment interval, so that the next heartbeat can compute a new target (KIP-1263).
-    pub(crate) fn expire_interval(&mut self, trail: &mut Trail) {
+    pub fn expire_interval(&mut self, trail: &mut Trail) {
         trail.mark(Label::IntervalOver);
         self.interval_runs = false;
     }

@@ -58,7 +58,8 @@ fn given_up(world: &World<Fencing>, state: &State, slot: u8) -> bool {
 
 /// Returns the first running consumer that is not in the group at its own epoch. In a quiescent state, it violates
 /// `fenced-client-rejoins` (L5).
-pub(crate) fn outsider(state: &State) -> Option<u8> {
+#[must_use]
+pub fn outsider(state: &State) -> Option<u8> {
     let outside = |client: &Consumer| {
         client.life == Life::Active && (client.epoch <= 0 || member_of(state, client.slot).epoch != client.epoch)
     };
@@ -66,7 +67,8 @@ pub(crate) fn outsider(state: &State) -> Option<u8> {
 }
 
 /// Returns the member id of a crashed client that is still in the group, for `crashed-client-removed` (L6).
-pub(crate) fn departed(state: &State) -> Option<u8> {
+#[must_use]
+pub fn departed(state: &State) -> Option<u8> {
     let crashed = |client: &Consumer| client.life == Life::Crashed && member_of(state, client.slot).exists();
     clients(state).find(|(_, client)| crashed(client)).map(|(_, client)| client.slot)
 }

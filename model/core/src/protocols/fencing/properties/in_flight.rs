@@ -67,7 +67,8 @@ impl Offence {
 
 /// The commit in flight whose delivery would violate the property. `None` if there is none, or if the property is not about
 /// commits in flight.
-pub(crate) fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
+#[must_use]
+pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
     let offence = match property {
         "S3" => Offence::Zombie,
         "S3'" => Offence::OldEpochZombie,
@@ -150,7 +151,8 @@ pub(super) fn before_grant(coordinator: &Coordinator, commit: &Commit) -> bool {
 ///
 /// The leave resets the member's assignment epochs to 0, so no later state shows that the commit predates an assignment.
 /// The commit is therefore judged by the epochs before the leave.
-pub(crate) fn revival(world: &World<Fencing>, state: &State, commit: (Commit, bool)) -> Option<[Envelope<Msg>; 2]> {
+#[must_use]
+pub fn revival(world: &World<Fencing>, state: &State, commit: (Commit, bool)) -> Option<[Envelope<Msg>; 2]> {
     let (protocol, slot) = (&world.protocol, commit.0.slot);
     let leave = state.network.iter().find(|envelope| envelope.msg == Msg::Leave { slot, epoch: AWAY })?;
     let is_join = |msg| matches!(msg, Msg::Heartbeat(join) if join.slot == slot && join.epoch == 0);

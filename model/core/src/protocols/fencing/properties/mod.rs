@@ -11,12 +11,12 @@ use self::convergence::{
     clients_are_members, converged, has_handed_over, has_rebalanced, has_rejoined, has_revoked, hopeless, is_judged,
     is_waiting, keeps_crashed, owners_get_through, revocations_end,
 };
-pub(crate) use self::convergence::{departed, outsider};
+pub use self::convergence::{departed, outsider};
 pub use self::in_flight::commits;
 use self::in_flight::{
     Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, released, retries, zombie,
 };
-pub(crate) use self::in_flight::{culprit, revival};
+pub use self::in_flight::{culprit, revival};
 pub(crate) use self::progress::FAIRNESS;
 pub use self::steps::step_violations;
 use super::Fencing;

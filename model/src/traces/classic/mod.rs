@@ -1,0 +1,48 @@
+//! Exports paths as fencing traces of format version 1. Each input to the coordinator becomes a step.
+
+mod steps;
+
+use fencepost_core::engine::protocol::{Exported, Goal, Walk};
+use fencepost_core::engine::world::World;
+use fencepost_core::harness::classic::configurations::KAFKA;
+use fencepost_core::protocols::classic::setting::{Mutant, Setting};
+use fencepost_core::protocols::classic::{Classic, input_of};
+use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::{Document, variants};
+
+/// The reference's name for a mutant of the coordinator.
+fn name_in_traces(mutant: Mutant) -> Option<String> {
+    match mutant {
+        Mutant::None | Mutant::RevocationSkipped => None,
+        // Both kinds of group share the code for offsets.
+        Mutant::UnstableOffsetAnswered | Mutant::MarkerWins => Some(mutant.to_string()),
+        _ => Some(format!("classic-{mutant}")),
+    }
+}
+
+/// The exporter of this model.
+pub(super) struct Traces;
+
+impl Exported<Classic> for Traces {
+    const TRACES: Protocol = Protocol::Fencing;
+
+    fn trace(
+        mut header: Header,
+        _: Option<&Goal>,
+        world: &World<Classic>,
+        walk: &Walk<Classic>,
+    ) -> Result<Document, String> {
+        let inputs: Vec<_> = walk.iter().filter_map(|(_, action)| input_of(action.as_ref()?)).collect();
+        let correct = Setting { bugs: Bugs::default(), ..world.protocol.setting };
+        let setting = if matches!(header.origin, Origin::Twin { .. }) { correct } else { world.protocol.setting };
+        let (behaviour, decisive) = steps::behaviour(&setting, &inputs);
+        // All fencing variants have the same classic group.
+        if behaviour == steps::behaviour(&correct, &inputs).0 {
+            header.holds_for = variants::of(Protocol::Fencing).map(|variant| variant.name.to_owned()).collect();
+        }
+        (header.variant, header.mutant) = (KAFKA.to_owned(), setting.bugs.first().and_then(name_in_traces));
+        header.decisive = Some(decisive);
+        Ok(Document::Fencing(Trace { header, body: Body::Behaviour(behaviour) }))
+    }
+}

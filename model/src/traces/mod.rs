@@ -1,0 +1,86 @@
+//! Writes the paths of the built-in models as traces, with one folder per model.
+//!
+//! No search runs this code, so it is here and not in the optimised `fencepost-core`. The goals in that crate's `harness`
+//! say which paths `export` writes.
+
+#![allow(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "states and messages grow and shrink with the model; a signature should not change with their size"
+)]
+
+mod classic;
+pub mod compaction;
+pub mod consumer;
+mod controller;
+mod exporter;
+pub mod fencing;
+mod gaps;
+mod rendering;
+pub mod replication;
+mod tiering;
+
+use fencepost_core::engine::protocol::Goal;
+use fencepost_core::protocols::classic::Classic;
+use fencepost_core::protocols::compaction::Compaction;
+use fencepost_core::protocols::consumer::Consumer;
+use fencepost_core::protocols::controller::Controller;
+use fencepost_core::protocols::fencing::Fencing;
+use fencepost_core::protocols::gaps::Gaps;
+use fencepost_core::protocols::replication::Replication;
+use fencepost_core::protocols::tiering::Tiering;
+use fencepost_core::protocols::tla::{Tla, async_isr::AsyncIsr, variants};
+use fencepost_core::registry::traces::{Exporter, exporter};
+use fencepost_core::registry::{Entry, Subject};
+use fencepost_fixtures::{Document, TraceId};
+
+use self::replication::convergence;
+
+/// Returns the exporter of a configuration.
+#[must_use]
+pub fn of(subject: &dyn Subject) -> Box<dyn Exporter + '_> {
+    match subject.model() {
+        "fencing" => exporter::<Fencing, fencing::Traces>(subject),
+        "compaction" => exporter::<Compaction, compaction::Traces>(subject),
+        "replication" => exporter::<Replication, replication::Traces>(subject),
+        "consumer" => exporter::<Consumer, consumer::Traces>(subject),
+        "classic" => exporter::<Classic, classic::Traces>(subject),
+        "gaps" => exporter::<Gaps, gaps::Traces>(subject),
+        "controller" => exporter::<Controller, controller::Traces>(subject),
+        "tiering" => exporter::<Tiering, tiering::Traces>(subject),
+        "tla-parity" => exporter::<Tla<variants::Replication>, Tla<variants::Replication>>(subject),
+        "tla-parity-async-isr" => exporter::<Tla<AsyncIsr>, Tla<AsyncIsr>>(subject),
+        _ => subject.own_exporter().expect("every built-in model is listed here"),
+    }
+}
+
+/// The ids of a protocol's traces that are enumerated, and so need no goal and no search.
+pub(crate) fn case_ids(entry: &Entry) -> Vec<TraceId> {
+    if has_cases(entry) { convergence::ids().collect() } else { Vec::new() }
+}
+
+/// The traces with those ids.
+pub(crate) fn cases(entry: &Entry) -> Vec<Document> {
+    if has_cases(entry) { convergence::traces().collect() } else { Vec::new() }
+}
+
+fn has_cases(entry: &Entry) -> bool {
+    entry.model() == "replication"
+}
+
+/// The ids of all of a protocol's traces that `export` can select.
+pub(crate) fn ids(entry: &Entry) -> impl Iterator<Item = TraceId> {
+    entry.goals.iter().flat_map(Goal::trace_ids).cloned().chain(case_ids(entry))
+}
+
+#[cfg(test)]
+mod tests {
+    use fencepost_core::registry::Registry;
+
+    #[test]
+    fn every_built_in_model_writes_a_random_path_unless_it_is_a_port() {
+        for entry in Registry::shipped().protocols {
+            let trace = super::of(entry.subjects[0].as_ref()).simulated(0, 0, 8);
+            assert_eq!(trace.is_ok(), !entry.name.starts_with("tla-"), "{}: {trace:?}", entry.name);
+        }
+    }
+}
