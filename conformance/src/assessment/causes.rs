@@ -84,7 +84,7 @@ impl Assessment {
         // The user may have edited a copy of a built-in trace in its place.
         let copy = || selecting(&self.subjects.arguments, |name| Path::new(name).exists());
         let selection = match (&result.source, selecting(&self.subjects.files, |_| true).or_else(copy)) {
-            (Source::Promise { file }, _) => of_file(file.as_ref()?),
+            (Source::Promise { file, .. }, _) => of_file(file.as_ref()?),
             (Source::Smoke, _) => format!("--protocol {} --count 1", result.protocol),
             (Source::Sequences { arguments, .. }, _) => arguments.clone(),
             (_, Some(file)) => (file != STANDARD_INPUT_NAME).then(|| of_file(&file))?,

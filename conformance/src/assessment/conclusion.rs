@@ -76,9 +76,18 @@ impl Assessment {
             (count > 0, &*counted(count, one, many)),
             (Exit::of(&conclusion) == Exit::Broken, "a target or file error, or something was not tested"),
             (has(Cause::CutShort) || has(Cause::Lost), "cut short"),
-            (has(Cause::Stale), "the expectation list is stale"),
+            (has(Cause::Stale), &format!("the expectation list {}", self.fault_of_list())),
         ];
         all.into_iter().filter_map(|(applies, reason)| applies.then_some(reason)).collect::<Vec<_>>().join("; ")
+    }
+
+    /// A list that an update has just written is not out of date. It only waits for the user's reasons.
+    fn fault_of_list(&self) -> &'static str {
+        if self.checked.as_ref().is_some_and(|it| it.unexplained == it.stale.len()) {
+            "needs reasons"
+        } else {
+            "is stale"
+        }
     }
 
     /// The answer to the user's question: the result of each named bug, or else the worst thing that the run has shown.
@@ -106,7 +115,9 @@ impl Assessment {
                 )
             }
             (.., Exit::AsExpected) => format!("{target} passes {}.", tests(Word::Pass)),
-            (.., Exit::Stale) => format!("{target} has no new failure, but its expectation list is stale."),
+            (.., Exit::Stale) => {
+                format!("{target} has no new failure, but its expectation list {}.", self.fault_of_list())
+            }
             _ if self.reported().any(|result| result.is_broken() && !self.is_listed(result)) => {
                 format!("{target} was not tested completely, because of a {} error.", self.target)
             }

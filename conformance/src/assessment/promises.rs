@@ -92,6 +92,9 @@ pub(crate) struct Judged {
     pub(crate) id: Option<TraceId>,
     /// The histories that were played to a result.
     pub(crate) histories: u64,
+    /// The names of those that were played to their end, on a target whose histories do not vary between runs.
+    #[serde(skip)]
+    pub(crate) finished: BTreeSet<String>,
     pub(crate) operations: usize,
     /// The number of histories with an unknown outcome, by reason.
     pub(crate) dropped: BTreeMap<String, u64>,
@@ -165,6 +168,7 @@ impl Judged {
             file: None,
             id: None,
             histories: 0,
+            finished: BTreeSet::new(),
             operations: 0,
             dropped: BTreeMap::new(),
             promises,
@@ -221,7 +225,8 @@ impl Judged {
     /// One result per promise, or one for the saved history, in the form that reports and expectation lists use.
     pub(crate) fn results(&self) -> Vec<TraceResult> {
         let result = |name: &str, title: &str, saved: Option<&String>, verdict: Verdict| {
-            let source = Source::Promise { file: saved.or(self.file.as_ref()).cloned() };
+            let source =
+                Source::Promise { file: saved.or(self.file.as_ref()).cloned(), finished: self.finished.clone() };
             TraceResult::new(&self.id_of(name), title, self.protocol, source, verdict.into())
         };
         let gap = self.fault.as_ref().map(|(fault, _)| format!("the target failed: {fault}")).or(self.gap.clone());

@@ -109,6 +109,9 @@ impl Assessment {
         }
         let has_evidence = self.planned().any(is_evidence);
         ledger.require("the run", has_evidence, || {
+            if self.reported().any(TraceResult::is_broken) {
+                return format!("No test has a result, because of a {} error. Fix that error first.", self.target);
+            }
             let other =
                 if self.target == TargetKind::Driver { "the target's hello" } else { "the reasons in this report" };
             format!("Nothing was compared conclusively. Check the selected traces and {other}.")
@@ -125,7 +128,9 @@ impl Assessment {
         for &protocol in named.union(claimed) {
             let results = || self.planned().filter(|result| result.protocol == protocol);
             ledger.require(protocol.name(), results().any(is_evidence), || {
-                let change = if named.contains(&protocol) {
+                let change = if results().any(TraceResult::is_broken) {
+                    "Fix that error first."
+                } else if named.contains(&protocol) {
                     "Remove it from --protocol, or fix that."
                 } else if self.target == TargetKind::Broker {
                     "Fix that, or name the other protocols with --protocol."

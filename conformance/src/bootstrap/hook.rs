@@ -41,7 +41,7 @@ impl Hook {
         command.env("TOPIC", &partition.topic).env("PARTITION", "0");
         command.envs(partition.replicas.first().map(|id| ("LEADER", id.to_string())));
         command.envs(new_leader.map(|id| ("NEW_LEADER", id.to_string())));
-        let mut process = Process::spawn_with_output(command, Stdio::null(), client.interruption_flag())
+        let mut process = Process::spawn(command, Stdio::null(), client.interruption_flag())
             .map_err(|error| self.problem(&format!("cannot be started: {error}")))?;
         let start = Instant::now();
         while start.elapsed() < limit {

@@ -135,24 +135,14 @@ impl Partition {
         records: Vec<Record>,
         producer: Option<&mut Producer>,
     ) -> Result<PartitionProduceResponse> {
-        let Some(producer) = producer else { return self.produce_as(BatchHeader::plain(Offset(0)), records, None) };
+        let Some(producer) = producer else { return self.produce_at(0, BatchHeader::plain(Offset(0)), records, None) };
         producer.add_topic(&self.topic)?;
         let (header, count) = (producer.header(true, None, None), records.len());
-        let response = self.produce_as(header, records, Some(producer))?;
+        let response = self.produce_at(0, header, records, Some(producer))?;
         if response.error_code == 0 {
             producer.advance(&header, count);
         }
         Ok(response)
-    }
-
-    /// Writes one batch with exactly this header. A transactional batch needs its `producer`.
-    pub(super) fn produce_as(
-        &self,
-        header: BatchHeader,
-        records: Vec<Record>,
-        producer: Option<&Producer>,
-    ) -> Result<PartitionProduceResponse> {
-        self.produce_at(0, header, records, producer)
     }
 
     /// Writes one plain batch to any partition of the topic.
@@ -164,7 +154,8 @@ impl Partition {
         check(sibling.produce_at(index, BatchHeader::plain(Offset(0)), records, None)?.error_code)
     }
 
-    fn produce_at(
+    /// Writes one batch with exactly this header to the partition `index`. A transactional batch needs its `producer`.
+    pub(super) fn produce_at(
         &self,
         index: i32,
         header: BatchHeader,

@@ -44,6 +44,10 @@ impl BootstrapArgs {
         !self.bootstrap.is_empty()
     }
 
+    pub(super) fn name_or(&self, target: &TargetArgs) -> &'static str {
+        if self.is_set() { "broker" } else { target.name() }
+    }
+
     pub(super) fn command_config(&self) -> Option<&Path> {
         self.command_config.as_deref()
     }

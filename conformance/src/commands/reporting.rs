@@ -155,7 +155,6 @@ fn read_list(path: &Path, may_be_new: bool) -> Result<Expectations, String> {
 fn lock_folder_of(path: &Path) -> Option<File> {
     let path = path.canonicalize().or_else(|_| std::path::absolute(path)).ok()?;
     let folder = File::open(path.parent()?).ok()?;
-    #[cfg(unix)]
     rustix::io::retry_on_intr(|| rustix::fs::flock(&folder, rustix::fs::FlockOperation::LockExclusive)).ok()?;
     Some(folder)
 }

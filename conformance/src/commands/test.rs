@@ -105,10 +105,6 @@ pub(super) struct TestArgs {
 }
 
 impl TestArgs {
-    fn target_name(&self) -> &'static str {
-        if self.broker.is_set() { "broker" } else { self.target.name() }
-    }
-
     /// The flags with which a test gets the same verdict again.
     fn flags(&self) -> String {
         let allowed = (!self.allow.is_empty()).then(|| format!("--allow {}", self.allow.join(",")));
@@ -120,7 +116,7 @@ impl TestArgs {
 
 pub(super) fn test(arguments: &TestArgs) -> Conclusion {
     let inputs = arguments.saved.iter().map(PathBuf::as_path).chain(arguments.broker.command_config());
-    run_and_report(&arguments.report, arguments.target_name(), inputs, || run(arguments))
+    run_and_report(&arguments.report, arguments.broker.name_or(&arguments.target), inputs, || run(arguments))
 }
 
 fn run(arguments: &TestArgs) -> Result<Assessment, Vec<String>> {

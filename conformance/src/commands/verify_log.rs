@@ -1,6 +1,7 @@
 //! `verify-log`: checks partition directories, and compares them with another replica's.
 
 use std::io::ErrorKind;
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -276,13 +277,7 @@ fn has_left(directory: &Path, error: &VerifyError) -> bool {
 
 fn is_same_directory(one: &Path, other: &Path) -> bool {
     // Two mounts of one directory have different paths.
-    #[cfg(unix)]
-    let identity = |path: &Path| {
-        use std::os::unix::fs::MetadataExt;
-        path.metadata().map(|found| (found.dev(), found.ino())).ok()
-    };
-    #[cfg(not(unix))]
-    let identity = |path: &Path| path.canonicalize().ok();
+    let identity = |path: &Path| path.metadata().map(|found| (found.dev(), found.ino())).ok();
     identity(one).is_some_and(|one| Some(one) == identity(other))
 }
 

@@ -41,11 +41,11 @@ impl Harms {
         self.0.contains_key(&key(harm, bug))
     }
 
-    /// Describes the harms that `accepted` lacks, if there are any.
-    pub(crate) fn beyond(&self, accepted: &Self) -> Option<String> {
+    /// Describes the harms that `other` lacks in the histories that count, if there are any.
+    pub(crate) fn beyond(&self, other: &Self, counts: &dyn Fn(&str) -> bool) -> Option<String> {
         let describe = |(harm, names): (&String, &String)| {
-            let known: BTreeSet<_> = accepted.0.get(harm).into_iter().flat_map(|it| it.split_whitespace()).collect();
-            let new: Vec<_> = names.split(' ').filter(|name| !known.contains(name)).collect();
+            let known: BTreeSet<_> = other.0.get(harm).into_iter().flat_map(|it| it.split_whitespace()).collect();
+            let new: Vec<_> = names.split_whitespace().filter(|name| !known.contains(name) && counts(name)).collect();
             let more = if new.len() > HISTORIES_SHOWN { " and more" } else { "" };
             let shown = new[..new.len().min(HISTORIES_SHOWN)].join(", ");
             (!new.is_empty() && !known.contains(ANY_HISTORY)).then(|| format!("\"{harm}\" in history {shown}{more}"))

@@ -54,9 +54,9 @@ impl Reason {
             Self::Skipped(_, why) => format!("skipped: {why}"),
             Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
             Self::HiddenSubject(_) => "the target cannot show what the trace is about".to_owned(),
-            Self::HasTwin => "it records a bug, and its twin is the test".to_owned(),
+            Self::HasTwin => "a counterexample records a bug, so only its twin is a test".to_owned(),
             Self::Lost(why) => format!("{LOST}{why}"),
-            Self::Delegated(why) => format!("other tests decide its bug, because {why}"),
+            Self::Delegated(why) => format!("other tests decide the bug, because {why}"),
             Self::Excused(text) | Self::Other(text) => text.lines().next().unwrap_or_default().to_owned(),
         }
     }

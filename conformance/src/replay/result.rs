@@ -1,7 +1,7 @@
 //! The results of a run: one for each trace, promise, smoke check or play.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use fencepost_fixtures::{Document, Protocol, TraceId};
@@ -32,6 +32,8 @@ pub(crate) enum Source {
     /// A promise in random histories or in a saved one. `file` has the history that repeats its failure.
     Promise {
         file: Option<String>,
+        /// The names of the histories that prove a repair if they no longer break the promise.
+        finished: BTreeSet<String>,
     },
     /// The random sequences of `fuzz` for one subject. `arguments` select the one that differs.
     Sequences {

@@ -31,9 +31,9 @@ fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
         Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
         exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), assessment.reasons_for_exit())?,
     }
-    section(out, "", assessment.sentences().iter().map(|sentence| format!("- {}", cell(sentence))))?;
-    section(out, "", assessment.problems().iter().map(|problem| format!("- {}", cell(problem))))?;
-    section(out, "", assessment.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
+    bullets(out, "", assessment.sentences())?;
+    bullets(out, "", assessment.problems())?;
+    bullets(out, "", assessment.coverage())?;
     writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
     writeln!(out, "| ---: | ---: | ---: | ---: | ---: |")?;
     writeln!(
@@ -47,11 +47,7 @@ fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
         compared.answers, compared.refusals, compared.states, compared.functions
     )?;
     write_failures(out, assessment)?;
-    section(
-        out,
-        "",
-        assessment.diagnosis.kips.iter().map(KipResult::sentence).map(|line| format!("- {}", cell(&line))),
-    )?;
+    bullets(out, "", assessment.diagnosis.kips.iter().map(KipResult::sentence))?;
     assessment.tested.iter().try_for_each(|tested| write_promises(out, tested))?;
     if let Some((sentence, traces)) = assessment.describe_known_bugs() {
         writeln!(out, "\n{sentence}")?;
@@ -59,7 +55,7 @@ fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
     }
     let outcomes = assessment.run.results.iter().filter_map(TraceResult::outcome_line);
     let notes = outcomes.chain(assessment.notes.clone()).chain(assessment.advice());
-    section(out, "", notes.map(|note| format!("- {}", cell(&note))))?;
+    bullets(out, "", notes)?;
     let groups = assessment.inconclusive(|_| true).into_iter().map(|(reason, ids)| {
         format!("| {} | {} | {} |", ids.len(), cell(&reason), cell(&some_ids(ids.iter().copied(), 2)))
     });
@@ -115,8 +111,12 @@ fn write_promises(out: &mut String, Tested { judged, excuse, left_out, .. }: &Te
         Some(breach.requests.iter().fold(head, |text, request| text + "\n  - " + &cell(request.trim())))
     });
     section(out, "", examples)?;
-    section(out, "", judged.iter().flat_map(|it| it.remarks(excuse)).map(|remark| format!("- {}", cell(&remark))))?;
-    section(out, "Not tested:\n\n", left_out.iter().map(|sentence| format!("- {}", cell(sentence))))
+    bullets(out, "", judged.iter().flat_map(|it| it.remarks(excuse)))?;
+    bullets(out, "Not tested:\n\n", left_out)
+}
+
+fn bullets(out: &mut String, heading: &str, items: impl IntoIterator<Item: AsRef<str>>) -> fmt::Result {
+    section(out, heading, items.into_iter().map(|item| format!("- {}", cell(item.as_ref()))))
 }
 
 /// Writes as many rows as fit. Writes nothing if there are none.

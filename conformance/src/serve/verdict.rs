@@ -103,11 +103,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     let notes: Vec<String> = play.cause.clone().or(unfenced).or(missing).into_iter().chain(rejected).collect();
     let mismatch = Mismatch::Client { expected: (&fixed.outcome).into(), got: outcome.into() };
     let cause = Cause { operation: Some(script.situation()), mismatch };
-    let difference = |got: &Outcome| Difference {
-        part: "outcome".into(),
-        expected: fixed.outcome.to_string(),
-        got: got.to_string(),
-    };
+    let difference = |got: &Outcome| Difference::new("outcome", fixed.outcome.to_string(), got.to_string());
     let differences = play.outcomes().map(difference).collect();
     // Expectation lists store the step, so it must not depend on when a line of output arrived.
     let failure =

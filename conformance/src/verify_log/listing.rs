@@ -25,10 +25,7 @@ pub(super) struct Stamp {
 
 impl Stamp {
     pub(super) fn of(metadata: &Metadata) -> Self {
-        #[cfg(unix)]
         let inode = std::os::unix::fs::MetadataExt::ino(metadata);
-        #[cfg(not(unix))]
-        let inode = 0;
         Self { bytes: metadata.len(), modified: metadata.modified().ok(), identity: (inode, metadata.created().ok()) }
     }
 }

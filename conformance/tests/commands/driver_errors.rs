@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::sandbox::{Sandbox, assert_contains};
+use crate::sandbox::{PASSING, Sandbox, assert_contains};
 
 /// Passes each command to the driver in its further arguments, and exits at the first step after the given `reset`.
 const CRASHING: &str = r#"
@@ -56,6 +56,13 @@ fn a_driver_that_always_crashes_gets_five_traces() {
     sandbox.replay("die", "'fencing/*-check/*' --json r.json", 2);
     let totals = &serde_json::from_str::<Value>(&sandbox.read("r.json")).expect("JSON")["totals"];
     assert!(totals["broken"] == 5 && totals["not_run"].as_u64() > Some(0), "{totals}");
+}
+
+#[test]
+fn the_advice_after_a_crash_is_about_the_crash() {
+    let report = Sandbox::new().replay("die", PASSING, 2);
+    assert_contains(&report, "No test has a result, because of a driver error. Fix that error first.");
+    assert!(!report.contains("hello"), "{report}");
 }
 
 #[test]

@@ -43,6 +43,7 @@ fn each_bug_in_a_folder_gets_its_own_result_and_every_file_its_test_case() {
     let report = replay("fencing --junit report.xml && exit 9; cat report.xml", "kafka-4.4", &json!({}), 0);
     assert_contains(&report, "The bug of KIP-1251 is absent");
     assert_contains(&report, &format!("{ZOMBIE} is present"));
+    assert_contains(&report, "2 traces: a counterexample records a bug, so only its twin is a test");
     assert_eq!(report.matches("<testcase ").count(), 4, "{report}");
     assert_eq!(report.matches("<failure").count(), 1, "{report}");
 }

@@ -131,11 +131,19 @@ fn a_report_shows_the_harm_that_the_list_lacks() {
 }
 
 #[test]
-fn a_usage_error_does_not_show_the_values_of_a_drivers_options() {
+fn a_usage_error_shows_only_the_files_and_the_long_options_of_a_drivers_command() {
     let sandbox = Sandbox::new();
     sandbox.write("driver.py", "import sys; sys.exit(f'unknown options: {sys.argv}')");
-    let report = sandbox.run(&format!("{TEST} --target 'python3 driver.py --password=hunter2 --token abc123'"), 2);
-    assert_contains(&report, "['driver.py', '--password=***', '--token', '***']");
+    let target =
+        "--target 'python3 driver.py --password=hunter2 --token abc123 --key -x9Zq --pin --7731 -psesame YWJj=='";
+    let report = sandbox.run(&format!("{TEST} {target}"), 2);
+    assert_contains(
+        &report,
+        "['driver.py', '--password=***', '--token', '***', '--key', '***', '--pin', '***', '***', '***']",
+    );
+    // A parser may repeat only the value of a short option.
+    sandbox.write("driver.py", "import sys; sys.exit(f'wrong password {sys.argv[-2][2:]}')");
+    assert_contains(&sandbox.run(&format!("{TEST} {target}"), 2), "wrong password ***");
 }
 
 #[test]

@@ -79,6 +79,35 @@ fn an_entry_accepts_only_its_own_harms_in_its_own_histories() {
 }
 
 #[test]
+fn a_listed_history_is_stale_once_it_is_played_without_its_harm() {
+    let (sandbox, flags) = (with_mistake(COORDINATOR, STRICT), "--expect known.yaml --count");
+    sandbox.run(&format!("{TEST} {WRONG} {flags} 2 --update-expect"), 3);
+    let list = sandbox.read("known.yaml").replace("not explained yet", "We lack KIP-1251.");
+    sandbox.write("known.yaml", &list);
+    // The histories of the second seed are not played, so they prove nothing.
+    sandbox.run(&format!("{TEST} {WRONG} {flags} 1"), 0);
+    sandbox.write("known.yaml", &list.replace("  harms:\n", "  harms:\n    another harm: '0'\n"));
+    assert_contains(
+        &sandbox.run(&format!("{TEST} {WRONG} {flags} 2"), 3),
+        "no longer has \"another harm\" in history 0",
+    );
+    sandbox.run(&format!("{TEST} {WRONG} {flags} 2 --update-expect"), 0);
+    assert_eq!(sandbox.read("known.yaml"), list);
+}
+
+#[test]
+fn every_command_suggests_a_name_that_is_like_a_misspelled_one() {
+    let sandbox = Sandbox::new();
+    for command in ["test --target reference", "replay", "list", "show"] {
+        let error = |name: &str| sandbox.run(&format!("fencepost-conformance {command} {name}"), 2);
+        assert_contains(&error("KIP-1215"), "did you mean KIP-1251?");
+        assert_contains(&error("lost-akc"), "did you mean lost-ack?");
+        assert_contains(&error("fencing/epoch-check/newer-epoc"), "did you mean fencing/epoch-check/newer-epoch?");
+        assert!(!error("something-else").contains("did you mean"));
+    }
+}
+
+#[test]
 fn a_saved_history_passes_only_if_its_own_promise_was_tested_and_kept() {
     let sandbox = with_mistake(COORDINATOR, STRICT);
     for (promise, steps, flags, exit, message) in [

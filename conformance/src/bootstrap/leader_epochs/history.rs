@@ -18,12 +18,10 @@ use crate::bootstrap::hook::Hook;
 use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::produced;
 use crate::bootstrap::resources::{Namespace, Resources};
+pub(super) use crate::protocols::consumer::adapter::convert::{ABORT, COMMIT};
 use crate::replay::runner::lock;
 use crate::targets::FaultKind;
 
-/// The ids that traces give to transaction markers.
-pub(super) const COMMIT: &str = "commit";
-pub(super) const ABORT: &str = "abort";
 /// The most leader changes of one partition.
 const LEADER_CHANGE_LIMIT: usize = 32;
 /// Bounds the topics that a long stream of traces keeps on the cluster.

@@ -4,14 +4,12 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::reader::Reader;
-use fencepost_fixtures::trace::{Header, Trace};
 use fencepost_fixtures::{Document, Fixture, TraceId};
 
 use crate::assessment::Subjects;
 use crate::fuzz::promises::Mode;
 use crate::fuzz::promises::file::{Saved, is_history};
-use crate::protocols::with_trace;
-use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces};
+use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces, similar_name};
 use crate::replay::selection::{names_built_in_traces, select};
 
 /// The most characters of a file's name in an id.
@@ -43,7 +41,7 @@ impl Selection {
             }
             match list(argument, &mut paths) {
                 Err(_) if !argument.exists() => errors.push(format!(
-                    "`{name}` is no file, folder, bug or built-in trace. `fencepost-conformance list` names the traces"
+                    "`{name}` is no file, folder, bug or built-in trace. `fencepost-conformance list` names the traces{}", similar_name(&name).unwrap_or_default()
                 )),
                 Err(error) => errors.push(format!("cannot read {name}: {error}")),
                 Ok(()) if paths.len() == before => errors.push(format!("{name} has no YAML file")),
@@ -83,14 +81,14 @@ impl Selection {
                 [id.to_owned()].into_iter().chain(numbered).map(|id| id.parse::<TraceId>().expect("a valid id"));
             candidates.find(|id| ids.insert(id.clone())).expect("the numbers do not end")
         };
-        for Fixture { document, source, .. } in self.traces {
+        for Fixture { mut document, source, .. } in self.traces {
             if planned.contains(&document) {
                 subjects.files.entry(source).or_default().push(document.header().id.clone());
                 continue;
             }
-            let header = Header { id: unique(document.header().id.as_str()), ..document.header().clone() };
-            subjects.files.entry(source).or_default().push(header.id.clone());
-            traces.push(with_trace!(document, |trace, _, wrap| wrap(Trace { header, ..trace })));
+            document.header_mut().id = unique(document.header().id.as_str());
+            subjects.files.entry(source).or_default().push(document.header().id.clone());
+            traces.push(document);
         }
         let identify = |saved: Saved| {
             let stem = saved.path.file_stem().unwrap_or_default().to_string_lossy().to_ascii_lowercase();

@@ -84,6 +84,8 @@ impl<S: Clone> Tally<S> {
             End::Complete | End::Stalled(_) | End::Early => self.without_result = 0,
         }
         judged.histories += 1;
+        let is_repeatable = played.end == End::Complete && stage.address.is_none();
+        judged.finished.extend(is_repeatable.then(|| history_name(seed, index)));
         judged.operations += played.operations;
         judged.skipped.extend(played.skipped.iter().cloned());
         for (situation, count) in &played.tested {

@@ -53,7 +53,9 @@ fn a_trace_that_fails_as_listed_is_not_stale() {
 #[test]
 fn a_listed_trace_that_passes_is_stale_with_its_line() {
     let says = stale(LIST, result("fencing/late-commit", Verdict::Passed));
-    assert_eq!(says, "kafka.yaml:1: fencing/late-commit: fencing/late-commit passes");
+    assert_eq!(says, "kafka.yaml:1: fencing/late-commit passes");
+    let says = stale(&LIST.replace("late-commit", "*"), result("fencing/late-commit", Verdict::Passed));
+    assert_eq!(says, "kafka.yaml:1: fencing/*: fencing/late-commit passes");
 }
 
 #[test]
@@ -95,7 +97,7 @@ fn the_second_entry_is_named_by_its_own_line() {
         result("fencing/later-commit", Verdict::Passed),
     ];
     let checked = check(&text, &results);
-    assert_eq!(checked.stale, ["kafka.yaml:7: fencing/later-commit: fencing/later-commit passes"]);
+    assert_eq!(checked.stale, ["kafka.yaml:7: fencing/later-commit passes"]);
 }
 
 #[test]

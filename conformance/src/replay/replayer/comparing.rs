@@ -18,8 +18,11 @@ pub(super) fn compare_wire<V: Playable>(
     has: &BTreeSet<Feature>,
     differences: &mut Vec<Difference>,
 ) -> Option<Mismatch> {
-    let expected = step.answer.as_ref().and_then(|answer| V::visible_answer(answer, has));
+    // Most responses are identical, and need no copy of their visible parts.
+    let is_identical = matches!((&step.answer, &reply.answered), (Some(own), Answered::Answer(got)) if own == got);
+    let expected = step.answer.as_ref().filter(|_| !is_identical).and_then(|answer| V::visible_answer(answer, has));
     let got = match &reply.answered {
+        Answered::Answer(_) if is_identical => Answered::Nothing,
         Answered::Answer(answer) => V::visible_answer(answer, has).map_or(Answered::Nothing, Answered::Answer),
         other => other.clone(),
     };
@@ -30,11 +33,7 @@ pub(super) fn compare_wire<V: Playable>(
         _ => false,
     };
     if !equal {
-        differences.push(Difference {
-            part: "answer".to_owned(),
-            expected: expected_phrase(step),
-            got: answered_phrase::<V>(&reply.answered),
-        });
+        differences.push(Difference::new("answer", expected_phrase(step), answered_phrase::<V>(&reply.answered)));
     }
     compare_sends::<V>(&step.sends, &reply.sends, differences);
     let sends_differ = !differences.is_empty();
@@ -82,11 +81,7 @@ pub(super) fn compare_named<K: Ord + Display, T: PartialEq>(
         let (expected, got) = (expected.get(name), got.get(name));
         if expected != got {
             let or_nothing = |value: Option<&T>| value.map_or_else(|| "nothing".to_owned(), &phrase);
-            differences.push(Difference {
-                part: format!("{part} {name}"),
-                expected: or_nothing(expected),
-                got: or_nothing(got),
-            });
+            differences.push(Difference::new(format!("{part} {name}"), or_nothing(expected), or_nothing(got)));
         }
     }
 }

@@ -38,11 +38,8 @@ impl<V: Playable> Run<'_, V> {
             self.compared.refusals += 1;
             let mut differences = Vec::new();
             if !matches!(&reply.answered, Answered::Error(got) if *got == error.to_string()) {
-                differences.push(Difference {
-                    part: "answer".to_owned(),
-                    expected: error_phrase(*error),
-                    got: answered_phrase::<V>(&reply.answered),
-                });
+                let got = answered_phrase::<V>(&reply.answered);
+                differences.push(Difference::new("answer", error_phrase(*error), got));
             }
             compare_named("completes", &BTreeMap::new(), &reply.completes, V::completion_phrase, &mut differences);
             compare_sends::<V>(&BTreeMap::new(), &reply.sends, &mut differences);
@@ -67,11 +64,8 @@ impl<V: Playable> Run<'_, V> {
         let mut differences = V::differences(before, &after, &self.unseen);
         if differences.is_empty() {
             // `differences` looks only at the entities in `before`, so it misses one that exists only in `after`.
-            differences.push(Difference {
-                part: "state".to_owned(),
-                expected: V::state_phrases(before).join("; "),
-                got: V::state_phrases(&after).join("; "),
-            });
+            let [expected, got] = [before, &after].map(|state| V::state_phrases(state).join("; "));
+            differences.push(Difference::new("state", expected, got));
         }
         for difference in &mut differences {
             difference.part += " after the refusals";

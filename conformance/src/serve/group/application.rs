@@ -3,8 +3,7 @@
 //! Its output is a pipe that any thread can empty without blocking. The stage does so before it handles a request. A
 //! line that was printed before a request was sent is therefore always seen first, however loaded the machine is.
 
-use std::io::{self, PipeReader, Read as _};
-use std::process::{Command, ExitStatus};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::Arc;
 
 use crate::scenarios::Partition;
@@ -32,7 +31,6 @@ pub(super) enum Line {
 /// Dropping it kills the program's process group.
 pub(super) struct Application {
     process: Process,
-    output: PipeReader,
     partial_line: Vec<u8>,
     /// The application is kept busy with the first record of this partition at or above this offset.
     pub(super) trap: Option<(Partition, i64)>,
@@ -48,17 +46,11 @@ pub(super) struct Application {
 impl Application {
     pub(super) fn start(options: &Options<'_>, environment: &[(&str, String)]) -> Result<Self, Fault> {
         let (program, arguments) = options.command.split_first().expect("`--group` requires a command");
-        let start = || {
-            let mut command = Command::new(program);
-            command.args(arguments).env_remove("INSTANCE").env_remove("MAX_POLL_MS").envs(environment.iter().cloned());
-            let (output, writer) = io::pipe()?;
-            never_block(&output)?;
-            Ok((Process::spawn_with_output(command, writer.into(), Arc::clone(options.cancelled))?, output))
-        };
-        let (process, output) = start().map_err(|error| not_started(TARGET_NAME, &error))?;
+        let mut command = Command::new(program);
+        command.args(arguments).env_remove("INSTANCE").env_remove("MAX_POLL_MS").envs(environment.iter().cloned());
+        let process = Process::spawn(command, Stdio::piped(), Arc::clone(options.cancelled));
         Ok(Self {
-            process,
-            output,
+            process: process.map_err(|error| not_started(TARGET_NAME, &error))?,
             partial_line: Vec::new(),
             trap: None,
             busy_with: Vec::new(),
@@ -71,11 +63,8 @@ impl Application {
 
     /// Returns the lines that the program has completed since the last call, without those that have no meaning.
     pub(super) fn take_lines(&mut self) -> Vec<Line> {
-        let mut bytes = Vec::new();
-        // An empty pipe gives `WouldBlock`, and `bytes` keeps what came before.
-        let _ = self.output.by_ref().take(READ_LIMIT).read_to_end(&mut bytes);
         let mut lines = Vec::new();
-        for byte in bytes {
+        for byte in self.process.printed(READ_LIMIT) {
             if byte == b'\n' {
                 lines.extend(parse(&String::from_utf8_lossy(&std::mem::take(&mut self.partial_line))));
             } else if self.partial_line.len() < LINE_LIMIT {
@@ -106,7 +95,7 @@ impl Application {
     }
 
     fn answer(&mut self, partition: Partition, offset: i64, closes: bool) {
-        self.process.write(match (self.has_named_answers, closes) {
+        self.process.write(&match (self.has_named_answers, closes) {
             (true, true) => format!("close {} {offset}", partition.index()),
             (true, false) => format!("done {} {offset}", partition.index()),
             (false, true) => "close".to_owned(),
@@ -152,14 +141,4 @@ fn parse(line: &str) -> Option<Line> {
         }
         _ => None,
     }
-}
-
-#[cfg(unix)]
-fn never_block(pipe: &PipeReader) -> io::Result<()> {
-    Ok(rustix::io::ioctl_fionbio(pipe, true)?)
-}
-
-#[cfg(not(unix))]
-fn never_block(_: &PipeReader) -> io::Result<()> {
-    Err(io::Error::other("`serve --group` needs Linux or macOS"))
 }

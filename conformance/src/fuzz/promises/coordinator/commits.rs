@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::json;
+use fencepost_fixtures::fencing::{self, Operation, TxnCommit};
+use fencepost_fixtures::names::Epoch;
 
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions};
@@ -141,14 +142,21 @@ impl Group<'_> {
             return Ok(());
         }
         let mut offsets: BTreeMap<_, _> = commit.partitions.keys().map(|&it| (it, self.value(it, offset))).collect();
-        let mut request = json!({ "member": commit.member, "epoch": commit.epoch, "offsets": offsets });
         let is_transactional = self.commits.transactional.contains(&commit.member);
         let producer = is_transactional.then(|| self.choose_producer(commit.member, aborts)).transpose()?;
-        if let Some(producer) = &producer {
-            request["producer"] = json!(producer.name);
-        }
+        let request = {
+            let (member, epoch) = (commit.member.in_requests(), Epoch(commit.epoch));
+            let (id, instance, version, late) = (None, None, None, false);
+            let offsets = offsets.iter().map(|(it, at)| (it.name(), at.clone())).collect();
+            match producer.map(|it| it.name.parse().expect("a valid name")) {
+                None => Operation::Commit(fencing::Commit { id, member, epoch, offsets, instance, version }),
+                Some(producer) => {
+                    Operation::TxnCommit(TxnCommit { id, producer, member, epoch, offsets, instance, version, late })
+                }
+            }
+        };
         let operation = if is_transactional { TXN_COMMIT } else { "commit" };
-        let listed = match self.send(operation, &request)? {
+        let listed = match self.request(operation, request)? {
             None => {
                 self.commits.transactional.remove(&commit.member);
                 return Ok(());

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
-use fencepost_fixtures::names::TopicPartition;
+use fencepost_fixtures::names::{MemberName, TopicPartition};
 use serde::{Deserialize, Serialize};
-use strum::{Display, EnumString, VariantArray};
+use strum::{Display, EnumString, IntoStaticStr, VariantArray};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display, VariantArray)]
 #[serde(rename_all = "lowercase")]
@@ -16,7 +16,7 @@ pub(crate) enum Name {
     C,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display, EnumString)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, EnumString)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum Topic {
@@ -37,9 +37,15 @@ pub(super) type Assignment = BTreeMap<Name, Partitions>;
 /// The number of partitions of each topic.
 pub(super) type Topics = BTreeMap<Topic, NonZeroU8>;
 
+impl Name {
+    pub(super) fn in_requests(self) -> MemberName {
+        self.to_string().parse().expect("a valid name")
+    }
+}
+
 impl Partition {
     pub(super) fn name(self) -> TopicPartition {
-        TopicPartition::new(&self.topic.to_string(), self.index.into())
+        TopicPartition::new(self.topic.into(), self.index.into())
     }
 }
 

@@ -14,6 +14,7 @@ use fencepost_reference::storage::rules as reference;
 use serde::Deserialize;
 
 use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
+use crate::protocols::same_names;
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "delete-horizon-repaired";
@@ -54,18 +55,12 @@ fn removal(rule: HorizonRule) -> reference::Removal {
 
 /// `first_log` is left out: it chooses between two logs, and a trace has only one.
 fn of_log(rules: &CompactionRules, own: LogRules, bugs: Bugs<Mutation>) -> reference::Rules {
-    let last_of_round = match rules.last_of_round {
-        LastOfRound::Off => reference::LastOfRound::Off,
-        LastOfRound::UpperBound => reference::LastOfRound::UpperBound,
-        LastOfRound::HighWatermark => reference::LastOfRound::HighWatermark,
-    };
+    let last_of_round =
+        same_names!(rules.last_of_round, LastOfRound => reference::LastOfRound: Off, UpperBound, HighWatermark);
     reference::Rules {
         tombstones: removal(rules.tombstones),
         markers: removal(rules.markers),
-        worth: match rules.worth {
-            Worth::Dirty => reference::Worth::Dirty,
-            Worth::PassedHorizon => reference::Worth::PassedHorizon,
-        },
+        worth: same_names!(rules.worth, Worth => reference::Worth: Dirty, PassedHorizon),
         stamping: match rules.stamp {
             StampRule::Retained => reference::Stamping::WhereverRetained,
             StampRule::Mapped => reference::Stamping::OnlyIfMapped,
@@ -81,10 +76,7 @@ fn of_log(rules: &CompactionRules, own: LogRules, bugs: Bugs<Mutation>) -> refer
             AbortedRule::WholeSegment => reference::IndexFilter::LogStart,
             AbortedRule::FromFirstDirty => reference::IndexFilter::FirstDirty,
         },
-        client_horizon: match rules.client_horizon {
-            ClientHorizon::Kept => reference::ClientHorizon::Kept,
-            ClientHorizon::Cleared => reference::ClientHorizon::Cleared,
-        },
+        client_horizon: same_names!(rules.client_horizon, ClientHorizon => reference::ClientHorizon: Kept, Cleared),
         checkpoint_clamp: match rules.clamp {
             ClampRule::Compacted => reference::CheckpointClamp::WhileCompacting,
             ClampRule::Always => reference::CheckpointClamp::Always,

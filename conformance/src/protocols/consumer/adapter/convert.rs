@@ -19,11 +19,12 @@ pub(crate) use crate::protocols::brokers::Brokers;
 pub(crate) use crate::protocols::epochs::{
     epoch_cache, epoch_end, epoch_entry, known, number, spec, told_end, told_epoch, told_spec,
 };
+use crate::protocols::same_names;
 use crate::targets::Fault;
 
 /// The record ids that stand for transaction markers in a trace.
-const COMMIT: &str = "commit";
-const ABORT: &str = "abort";
+pub(crate) const COMMIT: &str = "commit";
+pub(crate) const ABORT: &str = "abort";
 
 impl Brokers {
     pub(super) fn told_answer(&self, answer: Answer) -> Result<Content, Fault> {
@@ -144,21 +145,11 @@ pub(super) fn told_broker(view: &BrokerView<'_>) -> Result<trace::BrokerState, F
 }
 
 pub(super) const fn fetch_state(state: FetchState) -> state::FetchState {
-    match state {
-        FetchState::Initializing => state::FetchState::Initializing,
-        FetchState::Fetching => state::FetchState::Fetching,
-        FetchState::AwaitReset => state::FetchState::AwaitReset,
-        FetchState::AwaitValidation => state::FetchState::AwaitValidation,
-    }
+    same_names!(state, FetchState => state::FetchState: Initializing, Fetching, AwaitReset, AwaitValidation)
 }
 
 const fn told_state(state: state::FetchState) -> FetchState {
-    match state {
-        state::FetchState::Initializing => FetchState::Initializing,
-        state::FetchState::Fetching => FetchState::Fetching,
-        state::FetchState::AwaitReset => FetchState::AwaitReset,
-        state::FetchState::AwaitValidation => FetchState::AwaitValidation,
-    }
+    same_names!(state, state::FetchState => FetchState: Initializing, Fetching, AwaitReset, AwaitValidation)
 }
 
 pub(super) fn code(error: KafkaError) -> ReadError {

@@ -9,6 +9,7 @@ use fencepost_fixtures::variants::{
 use fencepost_reference::client::rules as reference;
 
 use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
+use crate::protocols::same_names;
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
@@ -18,62 +19,30 @@ pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
     static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
     let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     Ok(reference::Rules {
-        detection: match rules.detection {
-            Detection::None => reference::Detection::None,
-            Detection::Validation => reference::Detection::Validation,
-            Detection::Leader => reference::Detection::Leader,
-            Detection::LeaderNotAfterSeek => reference::Detection::LeaderNotAfterSeek,
-        },
-        confirmation: match rules.confirmation {
-            Confirmation::EndOffset => reference::Confirmation::EndOffset,
-            Confirmation::EndOffsetAndEpoch => reference::Confirmation::EndOffsetAndEpoch,
-        },
-        late_fetch: match rules.late_fetch {
-            LateFetch::ByOffset => reference::LateFetch::ByOffset,
-            LateFetch::ByLeaderEpoch => reference::LateFetch::ByLeaderEpoch,
-        },
-        memory: match rules.memory {
-            EpochMemory::LastRecord => reference::EpochMemory::LastRecord,
-            EpochMemory::UntilRestart => reference::EpochMemory::UntilRestart,
-            EpochMemory::Kept => reference::EpochMemory::Kept,
-        },
-        lookup: match rules.lookup {
-            Lookup::SeekWithEpoch => reference::Lookup::SeekWithEpoch,
-            Lookup::FindThenSeek => reference::Lookup::FindThenSeek,
-            Lookup::SeekToNearest => reference::Lookup::SeekToNearest,
-        },
-        reset_epoch: match rules.reset_epoch {
-            ResetEpoch::Dropped => reference::ResetEpoch::Dropped,
-            ResetEpoch::Taken => reference::ResetEpoch::Taken,
-        },
+        detection: same_names!(rules.detection, Detection => reference::Detection:
+            None, Validation, Leader, LeaderNotAfterSeek),
+        confirmation: same_names!(rules.confirmation, Confirmation => reference::Confirmation:
+            EndOffset, EndOffsetAndEpoch),
+        late_fetch: same_names!(rules.late_fetch, LateFetch => reference::LateFetch: ByOffset, ByLeaderEpoch),
+        memory: same_names!(rules.memory, EpochMemory => reference::EpochMemory: LastRecord, UntilRestart, Kept),
+        lookup: same_names!(rules.lookup, Lookup => reference::Lookup: SeekWithEpoch, FindThenSeek, SeekToNearest),
+        reset_epoch: same_names!(rules.reset_epoch, ResetEpoch => reference::ResetEpoch: Dropped, Taken),
         topic: match rules.topic {
             TopicIdentity::LeaderEpoch => reference::TopicIdentity::LeaderEpoch,
             TopicIdentity::PartitionEpoch => reference::TopicIdentity::PartitionEpoch,
             TopicIdentity::TopicIdOfMetadata => reference::TopicIdentity::IdOfMetadata,
             TopicIdentity::TopicId => reference::TopicIdentity::Id,
         },
-        unknown: match rules.unknown {
-            UnknownDivergence::EndOffset => reference::UnknownDivergence::EndOffset,
-            UnknownDivergence::FirstLargerEpoch => reference::UnknownDivergence::FirstLargerEpoch,
-            UnknownDivergence::Timestamp => reference::UnknownDivergence::Timestamp,
-            UnknownDivergence::Earliest => reference::UnknownDivergence::Earliest,
-            UnknownDivergence::Latest => reference::UnknownDivergence::Latest,
-        },
-        undefined: match rules.undefined {
-            UndefinedAnswer::Truncated => reference::UndefinedAnswer::Truncated,
-            UndefinedAnswer::CannotTell => reference::UndefinedAnswer::CannotTell,
-        },
+        unknown: same_names!(rules.unknown, UnknownDivergence => reference::UnknownDivergence:
+            EndOffset, FirstLargerEpoch, Timestamp, Earliest, Latest),
+        undefined: same_names!(rules.undefined, UndefinedAnswer => reference::UndefinedAnswer: Truncated, CannotTell),
         classic_seek: rules.classic_seek,
         bugs: checked_bugs(variant, slip)?,
     })
 }
 
 pub(crate) const fn policy(policy: ResetPolicy) -> reference::ResetPolicy {
-    match policy {
-        ResetPolicy::Earliest => reference::ResetPolicy::Earliest,
-        ResetPolicy::Latest => reference::ResetPolicy::Latest,
-        ResetPolicy::None => reference::ResetPolicy::None,
-    }
+    same_names!(policy, ResetPolicy => reference::ResetPolicy: Earliest, Latest, None)
 }
 
 #[cfg(test)]

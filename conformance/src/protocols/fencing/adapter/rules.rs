@@ -11,6 +11,7 @@ use fencepost_reference::coordinator::{
 use serde::Deserialize;
 
 use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
+use crate::protocols::same_names;
 
 const DEFAULT: &str = "kafka-4.4";
 
@@ -66,17 +67,10 @@ fn rules_of(table: Table) -> Rules {
         Release::V4_3 => Rules::kafka_4_3(),
         Release::V4_4 => Rules::kafka_4_4(),
     };
-    let commit_check = match fencing.commit_check {
-        CommitCheck::None => reference::CommitCheck::None,
-        CommitCheck::Strict => reference::CommitCheck::Strict,
-        CommitCheck::RevocationEpoch => reference::CommitCheck::RevocationEpoch,
-        CommitCheck::AssignmentEpoch => reference::CommitCheck::AssignmentEpoch,
-        CommitCheck::AssignmentEpochOwned => reference::CommitCheck::AssignmentEpochOwned,
-    };
-    let unrevoked_exit = match fencing.unrevoked_exit {
-        UnrevokedExit::EpochBumped => reference::UnrevokedExit::EpochBumped,
-        UnrevokedExit::EpochKept => reference::UnrevokedExit::EpochKept,
-    };
+    let commit_check = same_names!(fencing.commit_check, CommitCheck => reference::CommitCheck:
+        None, Strict, RevocationEpoch, AssignmentEpoch, AssignmentEpochOwned);
+    let unrevoked_exit =
+        same_names!(fencing.unrevoked_exit, UnrevokedExit => reference::UnrevokedExit: EpochBumped, EpochKept);
     let replay_checks =
         if own.loads_any_compacted_log { Rules::assignment_epoch_owned().replay_checks } else { release.replay_checks };
     // An older release needs the records of KIP-1251 to run its check.
