@@ -1,4 +1,4 @@
-"""Any running broker, behind the implementer's program (docs/guide/test-a-replica.md)."""
+"""Any running broker, behind the implementer's program (docs/reference/driver-protocol.md)."""
 
 import contextlib
 import json

@@ -1,6 +1,6 @@
 """A driver for `replay --at`: it runs the traces that are judged by their outcome on any broker that uses Fetch.
 
-The argument is the implementer's program (docs/guide/test-a-replica.md). FENCEPOST_KAFKA_JARS names a
+The argument is the implementer's program (docs/reference/driver-protocol.md). FENCEPOST_KAFKA_JARS names a
 kafka-clients jar, from which the driver reads the message schemas.
 """
 
