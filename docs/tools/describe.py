@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Print the operations and functions of a protocol, or the features of a driver, from the JSON Schemas.
 
-Without a name, the script lists the names. With one, it prints the schema's description of that name and of its fields.
+Without a name, the script lists the names and their fields. With one, it prints the schema's descriptions of both.
 """
 
 import argparse
@@ -44,14 +44,29 @@ def print_entry(name: str, text: str, indent: str = "") -> None:
     print(textwrap.fill(line, 120, initial_indent=indent, subsequent_indent=f"{indent}    "))
 
 
-def describe(name: str, case: Schema, definitions: Schema) -> None:
-    """Print a case's description, and those of its fields or its own cases."""
-    print_entry(name, case["description"])
-    argument = case.get("properties", {}).get(name, {})
-    argument = argument.get("items", argument)
-    argument = definitions.get(argument.get("$ref", "").removeprefix("#/$defs/"), argument)
-    for field, schema in (argument.get("properties", {}) | alternatives(argument)).items():
-        print_entry(field, schema.get("description", ""), "  ")
+def argument_of(name: str, case: Schema, definitions: Schema) -> Schema:
+    """Return the schema of a case's value, or of its items if that is a list."""
+    value = case.get("properties", {}).get(name, {})
+    value = value.get("items", value)
+    return dict(definitions.get(value.get("$ref", "").removeprefix("#/$defs/"), value))
+
+
+def summary(argument: Schema) -> str:
+    """Return a value's fields, with the optional ones last and in brackets, or else its own cases."""
+    required = argument.get("required", [])
+    optional = [field for field in argument.get("properties", {}) if field not in required]
+    if cases := alternatives(argument):
+        return f"one of {', '.join(cases)}"
+    return ", ".join([*required, f"[{', '.join(optional)}]"] if optional else required)
+
+
+def print_list(title: str, cases: dict[str, Schema], definitions: Schema) -> None:
+    """Print the names without fields together, and then each other name on a line of its own."""
+    summaries = {name: summary(argument_of(name, case, definitions)) for name, case in cases.items()}
+    print_entry(title, ", ".join(name for name, text in summaries.items() if not text))
+    for name, text in summaries.items():
+        if text:
+            print_entry(name, text, "  ")
 
 
 def main() -> int:
@@ -65,13 +80,16 @@ def main() -> int:
     cases = {title: alternatives(definitions[name]) for title, name in lists.items()}
     if options.name is None:
         for title, names in cases.items():
-            print_entry(title, ", ".join(names))
+            print_list(title, names, definitions)
         return 0
     matches = [names[options.name] for names in cases.values() if options.name in names]
     if not matches:
         parser.error(f"{options.subject} has no `{options.name}`; leave the name out to list them")
     for case in matches:
-        describe(options.name, case, definitions)
+        print_entry(options.name, case["description"])
+        argument = argument_of(options.name, case, definitions)
+        for field, schema in (argument.get("properties", {}) | alternatives(argument)).items():
+            print_entry(field, schema.get("description", ""), "  ")
     return 0
 
 
