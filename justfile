@@ -91,7 +91,7 @@ export *ARGS:
 fuzz SECONDS="60":
     FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
 
-# Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler).
+# Time every command with `just bench commands`, or compare the checker with Spin and Stateright (needs spin, gnuplot and cc).
 [group('measurements')]
 bench *ARGS="default models compaction printing spin threads plot":
     cargo build --release --workspace --bins

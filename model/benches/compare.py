@@ -3,9 +3,12 @@
 
 The contenders of each benchmark take turns, and the median of the rounds counts. Every run but a lean one must report
 the same number of states. `spin` needs Spin and a C compiler, and `plot` needs gnuplot.
+`commands` times every command of both programs, as in `commands --rows replay 'test * x1' --baseline FOLDER`.
 """
 
 import argparse
+import fnmatch
+import itertools
 import json
 import math
 import os
@@ -20,6 +23,7 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
+import commands as command_rows
 import small_batches
 
 HERE = Path(__file__).resolve().parent
@@ -224,7 +228,7 @@ class Bench:
             if cost.states:
                 rates = f"{cost.states / cost.cpu:,.0f} | {cost.megabytes * 1e6 / cost.states:.0f}"
             print(
-                f"| {work} | {name} | {cost.states:,.0f} | {cost.cpu:.2f} | {cost.cpu / costs[0].cpu:.2f} "
+                f"| {work} | {name} | {cost.states:,.0f} | {cost.cpu:.3f} | {cost.cpu / costs[0].cpu:.2f} "
                 f"| {cost.wall:.2f} | {cost.megabytes:.0f} | {cost.megabytes / costs[0].megabytes:.2f} | {rates} |",
                 flush=True,
             )
@@ -303,6 +307,24 @@ class Bench:
             commands = {build: [str(program.with_name(name)), *arguments] for build, program in self.builds().items()}
             self.compare(f"fencepost-{line}", commands)
 
+    def commands(self) -> None:
+        """Each build's fencepost-conformance must be beside its checker."""
+        for (name, prepare), scale in itertools.product(command_rows.ROWS.items(), (1, 10)):
+            if not any(fnmatch.fnmatch(f"{name} x{scale} ", f"{pattern} *") for pattern in self.options.rows):
+                continue
+            with tempfile.TemporaryDirectory(dir=self.folder) as folder:
+                if row := prepare(Path(folder), scale):
+                    Bench(self.options, Path(folder)).command(f"{name} x{scale}", row)
+
+    def command(self, work: str, row: command_rows.Row) -> None:
+        def shell(line: str, program: Path = self.options.program) -> Command:
+            return ["env", f"PATH={program.resolve().parent}:{os.environ['PATH']}", "sh", "-c", line]
+
+        run(shell(row.preparation), self.folder)
+        contenders = {build: shell(row.command, program) for build, program in self.builds().items()}
+        least = f"{row.least or row.command.split()[0] + ' --version'}; exit {row.exit_code}"
+        self.compare(work, contenders | {"least work": shell(least)}, row.exit_code)
+
     def lean(self) -> None:
         for name in CONTROLLER:
             full = check(self.options.baseline or self.options.program, name)
@@ -367,13 +389,18 @@ class Bench:
         (ROOT / "docs/images/scaling.svg").write_text(picture)
 
 
+def checker(path: str) -> Path:
+    return Path(path, "fencepost-model") if Path(path).is_dir() else Path(path)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     benchmarks = ["default", "all", "mid", "large", "lean", "causes", "first", "threads", "spin", "plot"]
-    benchmarks += ["models", "story", "compaction", "sizes", "tables", "engines", "kip320", "printing"]
+    benchmarks += ["models", "story", "compaction", "sizes", "tables", "engines", "kip320", "printing", "commands"]
     parser.add_argument("benchmarks", nargs="+", choices=benchmarks)
-    parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
-    parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")
+    parser.add_argument("--program", type=checker, default=ROOT / "target/release/fencepost-model")
+    parser.add_argument("--baseline", type=checker, help="an earlier checker, or its folder, instead of Stateright's")
+    parser.add_argument("--rows", nargs="+", default=["*"], help="the first words of the rows of `commands` to run")
     parser.add_argument("--rounds", type=int, default=3)
     options = parser.parse_args()
     print("| Work | Checker | States | CPU, s | Ratio | Wall, s | Peak, MB | Ratio | States per s | Bytes per state |")

@@ -22,9 +22,13 @@ def crc32c(data: bytes) -> int:
     return crc ^ 0xFFFFFFFF
 
 
-def write(folder: Path, megabytes: int) -> None:
+def write(folder: Path, megabytes: int, is_zstd: bool = False) -> None:
     record = with_length(bytes(3) + with_length(b"key00000") + with_length(bytes(range(100))) + bytes(1))
-    body = struct.pack(">hiqqqhii", 0, 0, TIMESTAMP, TIMESTAMP, -1, -1, -1, 1) + record
+    if is_zstd:
+        # A frame with one uncompressed block.
+        block = (len(record) << 3 | 1).to_bytes(3, "little") + record
+        record = bytes.fromhex("28b52ffd20") + bytes([len(record)]) + block
+    body = struct.pack(">hiqqqhii", 4 if is_zstd else 0, 0, TIMESTAMP, TIMESTAMP, -1, -1, -1, 1) + record
     # The checksum does not cover the base offset, so one batch serves for all offsets.
     batch = struct.pack(">iibI", len(body) + 9, 0, 2, crc32c(body)) + body
     size, segment = 8 + len(batch), folder / f"{0:020}"
