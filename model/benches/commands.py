@@ -28,7 +28,7 @@ holds_for: [kafka-4.4]
 origin: {written: {source: a benchmark}}
 rests_on: [KIP-534]
 decisive: 1
-configure: {now_ms: 5000, delete_retention_ms: 100, map_entries: 100, index_interval_bytes: 4096, transaction_protocol: 1}
+configure: {now_ms: 50, delete_retention_ms: 10, map_entries: 100, index_interval_bytes: 4096, transaction_protocol: 1}
 setup: []
 start: {}
 steps:
