@@ -5,6 +5,8 @@
 //! depend on two levels, so it keeps a copy of that actor's state instead. With `Reads::PRUNES`, the copy has only the
 //! entries that the reader still needs, and the last actor itself has none.
 
+use std::cell::{RefCell, RefMut};
+
 use smallvec::SmallVec;
 use stateright::Model;
 
@@ -60,6 +62,8 @@ pub(super) struct Step {
 pub(super) trait Actors {
     /// The number of actors and channels.
     fn levels(&self) -> usize;
+    /// False for a channel, and for the level below the last.
+    fn is_actor(&self, level: usize) -> bool;
     /// Returns the level of the actor whose state the actor at `level` keeps a copy of, if any.
     fn source(&self, level: usize) -> Option<usize>;
     /// The events so far, by their numbers.
@@ -109,6 +113,8 @@ pub(super) struct Typed<P: Reads> {
     views: Numbered<P::View>,
     /// The last actor's initial state without entries. Copies and published entries are built on it.
     blank: P::ActorState,
+    /// The last state that was assembled, with each level's part. The next one usually differs in a single actor.
+    assembled: RefCell<(WorldState<P>, Vec<Local>)>,
 }
 
 impl<P: Reads> Typed<P> {
@@ -119,7 +125,8 @@ impl<P: Reads> Typed<P> {
         let mut blank = world.protocol.actor_state(&initial.actors, levels[0].actor().expect("an actor is on top"));
         P::prune(&mut blank, u32::MAX);
         let (states, actions, views) = (Numbered::default(), Numbered::default(), Numbered::default());
-        Self { hints, world, initial, levels, forgetter, lean, states, actions, events: Vec::new(), views, blank }
+        let (assembled, events) = (RefCell::new((initial.clone(), vec![Local::NONE; levels.len()])), Vec::new());
+        Self { hints, world, initial, levels, forgetter, lean, states, actions, events, views, blank, assembled }
     }
 
     fn level(&self, id: u8) -> usize {
@@ -205,18 +212,24 @@ impl<P: Reads> Typed<P> {
         whole
     }
 
-    fn assemble(&self, parts: &Parts) -> WorldState<P> {
-        let mut actors = self.initial.actors.clone();
+    fn assemble(&self, parts: &Parts) -> RefMut<'_, WorldState<P>> {
+        let mut assembled = self.assembled.borrow_mut();
+        let (whole, locals) = &mut *assembled;
         // The top actor comes last, because setting it drops the entries that the others do not need.
         for (level, local) in parts.locals.iter().enumerate().rev().filter(|(_, local)| **local != Local::NONE) {
+            let has_entries = P::PRUNES && level == 0;
+            if std::mem::replace(&mut locals[level], *local).state == local.state && !has_entries {
+                continue;
+            }
             let mut state = self.state(local.state).clone();
-            if P::PRUNES && level == 0 {
+            if has_entries {
                 let readers = parts.locals[1..].iter().filter(|other| **other != Local::NONE);
                 state = readers.fold(state, |state, other| self.merged(state, self.state(other.copy)));
             }
-            self.world.protocol.set_actor_state(&mut actors, self.id(level), state);
+            self.world.protocol.set_actor_state(&mut whole.actors, self.id(level), state);
         }
-        WorldState { actors, network: self.network(&parts.messages), violated: parts.violated }
+        (whole.network, whole.violated) = (self.network(&parts.messages), parts.violated);
+        RefMut::map(assembled, |(whole, _)| whole)
     }
 
     fn walk(&self, path: &[usize]) -> WorldState<P> {
@@ -234,6 +247,10 @@ impl<P: Reads> Typed<P> {
 impl<P: Reads> Actors for Typed<P> {
     fn levels(&self) -> usize {
         self.levels.len()
+    }
+
+    fn is_actor(&self, level: usize) -> bool {
+        self.levels.get(level).is_some_and(|level| level.actor().is_some())
     }
 
     fn source(&self, level: usize) -> Option<usize> {
@@ -326,7 +343,8 @@ impl<P: Reads> Actors for Typed<P> {
         if !self.world.protocol.may_violate(own, &self.actions[event as usize]) {
             return (0, 0);
         }
-        let before = WorldState { violated: 0, ..self.assemble(state) };
+        let mut before = self.assemble(state);
+        before.violated = 0;
         let after = self.world.next_state(&before, self.actions[event as usize]).expect("the event is enabled");
         let marks = after.violated & self.marks();
         (marks, Facts { failed: marks.into(), applied: 0 }.of(&self.world, &after).failed)

@@ -17,6 +17,9 @@ pub(super) const END: Node = 1;
 /// Stands for a result that is not known yet.
 pub(super) const UNKNOWN: u32 = u32::MAX;
 
+/// A union inserts the edges of one node into the other if that has this many times as many.
+const FEW_EDGES: usize = 8;
+
 /// A value and the set of its suffixes.
 pub(super) type Edge = (u32, Node);
 
@@ -153,6 +156,19 @@ impl Diagram {
         }
     }
 
+    /// Pushes the edges of `node` whose values pass `keep`. The CPU cannot predict that, so it has no branch.
+    #[inline]
+    pub(super) fn push_edges(&mut self, node: Node, keep: impl Fn(u32) -> bool) {
+        let (edges, base) = (self.edges.of(&self.nodes[node as usize]), self.stack.len());
+        self.stack.extend_from_slice(edges);
+        let (kept, mut count) = (&mut self.stack[base..], 0);
+        for edge in edges {
+            kept[count] = *edge;
+            count += usize::from(keep(edge.0));
+        }
+        self.stack.truncate(base + count);
+    }
+
     /// Makes a node of the edges above `base` on the stack, which must be in ascending order of their values.
     pub(super) fn finish(&mut self, base: usize) -> Node {
         let Self { edges, nodes, unique, stack, work, .. } = self;
@@ -194,14 +210,17 @@ impl Diagram {
         self.finish(base)
     }
 
+    #[inline]
     pub(super) fn union(&mut self, one: Node, other: Node) -> Node {
         let (one, other) = (one.min(other), one.max(other));
         if one == EMPTY || one == other {
             return other;
         }
-        if let Some(known) = self.unions.get(one, other) {
-            return known;
-        }
+        self.unions.get(one, other).unwrap_or_else(|| self.compute_union(one, other))
+    }
+
+    #[inline(never)]
+    fn compute_union(&mut self, one: Node, other: Node) -> Node {
         let (base, first_overlap) = (self.stack.len(), self.overlaps.len());
         let [mut is_one, mut is_other] = self.merge(one, other);
         for overlap in first_overlap..self.overlaps.len() {
@@ -234,6 +253,10 @@ impl Diagram {
         let Self { edges, nodes, stack, overlaps, .. } = self;
         let [left, right] = [one, other].map(|node| edges.of(&nodes[node as usize]));
         let (base, mut at_left, mut at_right) = (stack.len(), 0, 0);
+        if left.len().min(right.len()) * FEW_EDGES < left.len().max(right.len()) {
+            insert_few(left, right, stack, overlaps);
+            return [left, right].map(|own| own.len() == stack.len() - base);
+        }
         stack.resize(base + left.len() + right.len(), (0, EMPTY));
         let mut end = base;
         // The CPU cannot predict which value is lower, so that choice has no branch.
@@ -379,6 +402,25 @@ impl Diagram {
     }
 }
 
+/// Does what [`Diagram::merge`] does, by copying the longer list in pieces.
+fn insert_few(left: &[Edge], right: &[Edge], stack: &mut Vec<Edge>, overlaps: &mut Vec<(usize, Node)>) {
+    let is_left_longer = left.len() > right.len();
+    let (mut many, few) = if is_left_longer { (left, right) } else { (right, left) };
+    for &edge in few {
+        let (lower, rest) = many.split_at(many.partition_point(|other| other.0 < edge.0));
+        stack.extend_from_slice(lower);
+        let same = rest.first().copied().filter(|other| other.0 == edge.0);
+        many = &rest[usize::from(same.is_some())..];
+        let other = same.unwrap_or(edge);
+        let (ours, theirs) = if is_left_longer { (other, edge) } else { (edge, other) };
+        if ours != theirs {
+            overlaps.push((stack.len(), theirs.1));
+        }
+        stack.push(ours);
+    }
+    stack.extend_from_slice(many);
+}
+
 /// One number with the same order as the edge.
 #[inline]
 fn packed((value, child): Edge) -> u64 {
@@ -486,6 +528,21 @@ mod tests {
         assert!(diagram.size() < before / 10);
         assert_eq!(diagram.count(root), 1000);
         assert!(tuples().all(|tuple| diagram.contains(root, &tuple)));
+    }
+
+    #[test]
+    fn a_union_inserts_a_few_values_among_many() {
+        let many = || (1..40).map(|value| [2 * value, 0, 0]);
+        let few = [[0, 0, 0], [2, 0, 0], [7, 1, 0], [78, 1, 1]];
+        for is_long_one_older in [true, false] {
+            let mut diagram = Diagram::new();
+            let older = is_long_one_older.then(|| build(&mut diagram, many()));
+            let short = build(&mut diagram, few);
+            let long = older.unwrap_or_else(|| build(&mut diagram, many()));
+            let both = diagram.union(long, short);
+            assert_eq!(diagram.count(both), 39 + 3);
+            assert!(many().chain(few).all(|tuple| diagram.contains(both, &tuple)));
+        }
     }
 
     proptest! {

@@ -46,6 +46,7 @@ use actors::{Actors, Typed};
 use diagram::{Diagram, Node};
 use focus::{Focus, Focused};
 use judge::Judged;
+use saturation::Suffixes;
 use shortest::Breadth;
 use values::Values;
 
@@ -193,6 +194,9 @@ impl Symbolic {
 struct Search<'a> {
     diagram: Diagram,
     values: Values,
+    /// The edges of the nodes that are being saturated, by their values. A value belongs to one level, and each level has
+    /// at most one such node.
+    growing: Vec<Suffixes>,
     /// The breadth-first search, while it waits for its next turn.
     early: Option<Box<Breadth>>,
     /// Its current share of the work.
@@ -224,6 +228,7 @@ impl<'a> Search<'a> {
         Self {
             diagram,
             values,
+            growing: Vec::new(),
             early,
             share: &|| Share::Tenth,
             open: 0,

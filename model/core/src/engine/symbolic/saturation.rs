@@ -20,61 +20,33 @@ const FIRST_COLLECTION_BYTES: usize = 1 << 28;
 /// One value of the top level can take minutes, so its states are counted after this much work, which takes about a second.
 const COUNT_WORK: u64 = 1 << 24;
 
-pub(super) type Moves = SmallVec<[Move; 16]>;
+pub(super) type Moves = Vec<Move>;
 
-/// The node that is being saturated.
+/// The node that is being saturated. Its edges are in [`Search::growing`].
 #[derive(Default)]
 struct Growing {
-    /// Maps each value of this level to the set of lower-level states that occur with it, and to true while it is in
-    /// `queue`.
-    edges: HashMap<u32, (Node, bool)>,
-    /// The values still to expand, lowest `Hints::progress` first. That order avoids expanding a value again after its
-    /// set grows.
-    queue: BinaryHeap<Reverse<(u32, u32)>>,
+    values: Vec<u32>,
+    /// The values still to expand, each below its `Hints::progress`. Taking the lowest first avoids expanding a value again
+    /// after its set grows.
+    queue: BinaryHeap<Reverse<u64>>,
+}
+
+/// The set of lower-level states that occur with a value in the node that is being saturated at its level.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Suffixes {
+    child: Node,
+    is_queued: bool,
 }
 
 impl Search<'_> {
+    #[inline]
     pub(super) fn saturate(&mut self, level: usize, node: Node) -> Result<Node, Stop> {
-        if self.diagram.entry(node).saturated != UNKNOWN {
-            return Ok(self.diagram.entry(node).saturated);
+        let known = self.diagram.entry(node).saturated;
+        if known != UNKNOWN {
+            return Ok(known);
         }
-        let mut growing = Growing::default();
-        let mut collect_at = FIRST_COLLECTION_BYTES.min(self.memory_limit() / 8) / size_of::<Edge>();
-        // The number of states under each value of the top level, for the progress display.
-        let mut counted = HashMap::default();
-        let mut count_at = self.diagram.work + COUNT_WORK;
-        for position in self.diagram.span(node) {
-            let (value, child) = self.diagram.edge(position);
-            self.grow(&mut growing, value, child);
-        }
-        while let Some(Reverse((_, value))) = growing.queue.pop() {
-            self.tick()?;
-            if level == 0 {
-                self.other_states = self.progress.unique - counted.get(&value).copied().unwrap_or(0_u64);
-            } else if level == 1 && self.diagram.work >= count_at {
-                let counts = growing.edges.values().map(|(child, _)| self.diagram.count(*child));
-                self.least_states = self.least_states.max(counts.fold(self.other_states, u64::saturating_add));
-                count_at = self.diagram.work + COUNT_WORK;
-            }
-            let (child, moves) = self.close(level, value, growing.edges[&value].0)?;
-            growing.edges.insert(value, (child, false));
-            for (next, operation) in moves.into_iter().filter(|(next, _)| *next != value) {
-                let reached = self.apply(operation, child)?;
-                self.grow(&mut growing, next, reached);
-            }
-            if level == 0 {
-                let count = self.diagram.count(child);
-                self.progress.unique =
-                    self.progress.unique.saturating_add(count - counted.insert(value, count).unwrap_or(0));
-                if self.diagram.size() > collect_at {
-                    self.diagram.collect(&mut growing.edges.values_mut().map(|(child, _)| child).collect::<Vec<_>>());
-                    collect_at = collect_at.max(2 * self.diagram.size());
-                }
-            }
-        }
-        let base = self.diagram.stack.len();
-        self.diagram.stack.extend(growing.edges.into_iter().map(|(value, (child, _))| (value, child)));
-        let result = self.diagram.finish_unsorted(base);
+        let result =
+            if self.values.has_actor(level) { self.take_steps(level, node)? } else { self.pass_on(level, node)? };
         self.diagram.entry(result).saturated = result;
         // Cache the result in the input node, except at the top level, where garbage collection may have freed that
         // node.
@@ -84,62 +56,122 @@ impl Search<'_> {
         Ok(result)
     }
 
-    /// Extends `child`, the lower-level states that occur with `value`, by all steps that leave `value` unchanged. Also
-    /// returns the steps that this level's actor can take.
-    fn close(&mut self, level: usize, value: u32, mut child: Node) -> Result<(Node, Moves), Stop> {
+    /// Saturates a node of a level that takes no steps itself, such as a channel.
+    #[inline(never)]
+    fn pass_on(&mut self, level: usize, node: Node) -> Result<Node, Stop> {
+        let base = self.diagram.stack.len();
+        for position in self.diagram.span(node) {
+            self.tick()?;
+            let (value, child) = self.diagram.edge(position);
+            let child = self.saturate(level + 1, child)?;
+            self.diagram.stack.push((value, child));
+        }
+        Ok(self.diagram.finish(base))
+    }
+
+    /// Saturates a node of an actor's level.
+    #[inline(never)]
+    fn take_steps(&mut self, level: usize, node: Node) -> Result<Node, Stop> {
+        let (mut growing, mut moves) = (Growing::default(), Moves::new());
+        let mut collect_at = FIRST_COLLECTION_BYTES.min(self.memory_limit() / 8) / size_of::<Edge>();
+        // The number of states under each value of the top level, for the progress display.
+        let mut counted = HashMap::default();
+        let mut count_at = self.diagram.work + COUNT_WORK;
+        for position in self.diagram.span(node) {
+            let (value, child) = self.diagram.edge(position);
+            self.grow(&mut growing, value, child);
+        }
+        while let Some(Reverse(key)) = growing.queue.pop() {
+            #[expect(clippy::cast_possible_truncation, reason = "the cast selects bits")]
+            let value = key as u32;
+            self.tick()?;
+            if level == 0 {
+                self.other_states = self.progress.unique - counted.get(&value).copied().unwrap_or(0_u64);
+            } else if level == 1 && self.diagram.work >= count_at {
+                let counts = growing.values.iter().map(|value| self.diagram.count(self.growing[*value as usize].child));
+                self.least_states = self.least_states.max(counts.fold(self.other_states, u64::saturating_add));
+                count_at = self.diagram.work + COUNT_WORK;
+            }
+            let child = self.close(level, value, self.growing[value as usize].child, &mut moves)?;
+            self.growing[value as usize] = Suffixes { child, is_queued: false };
+            for &(next, operation) in moves.iter().filter(|(next, _)| *next != value) {
+                let reached = self.apply(operation, child)?;
+                self.grow(&mut growing, next, reached);
+            }
+            if level == 0 {
+                let count = self.diagram.count(child);
+                self.progress.unique =
+                    self.progress.unique.saturating_add(count - counted.insert(value, count).unwrap_or(0));
+                if self.diagram.size() > collect_at {
+                    self.diagram.collect(&mut self.growing.iter_mut().map(|one| &mut one.child).collect::<Vec<_>>());
+                    collect_at = collect_at.max(2 * self.diagram.size());
+                }
+            }
+        }
+        // The values of the given node come first, and are already in order.
+        growing.values.sort();
+        let base = self.diagram.stack.len();
+        let edge = |value: u32| (value, std::mem::take(&mut self.growing[value as usize]).child);
+        self.diagram.stack.extend(growing.values.into_iter().map(edge));
+        Ok(self.diagram.finish(base))
+    }
+
+    /// Extends `child`, the lower-level states that occur with `value`, by all steps that leave `value` unchanged. `moves`
+    /// receives the steps that this level's actor can take.
+    fn close(&mut self, level: usize, value: u32, mut child: Node, moves: &mut Moves) -> Result<Node, Stop> {
         loop {
             let saturated = self.saturate(level + 1, child)?;
-            let moves = self.moves(level, value, saturated);
+            self.list_moves(level, value, saturated, moves);
             child = saturated;
             for (_, operation) in moves.iter().filter(|(next, _)| *next == value) {
                 let reached = self.apply(*operation, child)?;
                 child = self.diagram.union(child, reached);
             }
             if child == saturated {
-                return Ok((child, moves));
+                return Ok(child);
             }
         }
     }
 
+    #[inline]
     fn grow(&mut self, growing: &mut Growing, value: u32, suffixes: Node) {
         if suffixes == EMPTY {
             return;
         }
-        let (child, queued) = growing.edges.entry(value).or_insert((EMPTY, false));
+        if self.growing.len() <= value as usize {
+            self.growing.resize(self.values.len(), Suffixes::default());
+        }
+        let Suffixes { child, is_queued } = &mut self.growing[value as usize];
+        if *child == EMPTY {
+            growing.values.push(value);
+        }
         let both = self.diagram.union(*child, suffixes);
-        if std::mem::replace(child, both) != both && !std::mem::replace(queued, true) {
-            growing.queue.push(Reverse((self.values.progress(value), value)));
+        if std::mem::replace(child, both) != both && !std::mem::replace(is_queued, true) {
+            growing.queue.push(Reverse(u64::from(self.values.progress(value)) << 32 | u64::from(value)));
         }
     }
 
-    /// The steps that the actor of `level` can take in some state that has this value and a suffix in `child`.
-    pub(super) fn moves(&mut self, level: usize, value: u32, child: Node) -> Moves {
+    /// Lists the steps that the actor of `level` can take in some state that has this value and a suffix in `child`.
+    pub(super) fn list_moves(&mut self, level: usize, value: u32, child: Node, moves: &mut Moves) {
+        moves.clear();
         let own = self.values.own_moves(value);
-        let mut moves = Moves::from_slice(self.values.moves_at(own));
+        moves.extend_from_slice(self.values.moves_at(own));
         let upward = self.upward(level + 1, child);
-        for position in 0..self.values.list(upward).len() {
-            let event = self.values.list(upward)[position];
-            if self.values.actors.event(event).level == level {
-                moves.push(self.values.take(value, event));
-            }
-        }
-        moves
+        self.values.add_deliveries(value, level, upward, moves);
     }
 
     fn upward(&mut self, level: usize, node: Node) -> u32 {
         if self.diagram.entry(node).upward == UNKNOWN {
-            let mut lists = Vec::new();
+            let (mut messages, mut last) = (SmallVec::new(), NOTHING);
             for position in self.diagram.span(node) {
                 let (value, child) = self.diagram.edge(position);
-                lists.extend([self.values.mail(value), self.upward(level + 1, child)]);
+                let below = self.upward(level + 1, child);
+                // Neighbouring values often have the same messages below them.
+                if std::mem::replace(&mut last, below) != below {
+                    self.values.add_upward(below, level, &mut messages);
+                }
+                self.values.add_upward(self.values.mail(value), level, &mut messages);
             }
-            lists.sort_unstable();
-            lists.dedup();
-            let all = lists.into_iter().flat_map(|list| self.values.list(list)).copied();
-            let mut messages: SmallVec<_> =
-                all.filter(|event| self.values.actors.event(*event).level < level).collect();
-            messages.sort_unstable();
-            messages.dedup();
             self.diagram.entry(node).upward = self.values.number_list(messages);
         }
         self.diagram.entry(node).upward
@@ -147,27 +179,32 @@ impl Search<'_> {
 
     /// Applies a step's changes to the lower levels (`operation`) to the tuples in `node`. Tuples that lack the
     /// delivered message are dropped.
+    #[inline]
     pub(super) fn apply(&mut self, operation: u32, node: Node) -> Result<Node, Stop> {
         if operation == NOTHING {
             return Ok(node);
         }
-        if let Some(known) = self.diagram.applied.get(operation, node) {
-            return Ok(known);
-        }
+        self.diagram.applied.get(operation, node).map_or_else(|| self.compute_apply(operation, node), Ok)
+    }
+
+    #[inline(never)]
+    fn compute_apply(&mut self, operation: u32, node: Node) -> Result<Node, Stop> {
         self.tick()?;
         let ((change, rest), base) = (self.values.split(operation), self.diagram.stack.len());
         let needed = self.values.needs(change);
-        for position in self.diagram.span(node) {
-            let (value, child) = self.diagram.edge(position);
-            if !self.values.has(value, needed) {
-                continue;
-            }
-            // Most steps change nothing below this level, and the test is cheaper than the call.
-            let child = if rest == NOTHING { child } else { self.apply(rest, child)? };
-            if child != EMPTY {
-                self.diagram.stack.push((self.values.change(change, value), child));
+        self.diagram.push_edges(node, |value| self.values.may_have(value, needed));
+        let mut end = base;
+        for at in base..self.diagram.stack.len() {
+            let (value, child) = self.diagram.stack[at];
+            if self.values.has(value, needed) {
+                let child = self.apply(rest, child)?;
+                if child != EMPTY {
+                    self.diagram.stack[end] = (self.values.change(change, value), child);
+                    end += 1;
+                }
             }
         }
+        self.diagram.stack.truncate(end);
         let result = if change == NOTHING { self.diagram.finish(base) } else { self.diagram.finish_unsorted(base) };
         Ok(self.diagram.applied.put(operation, node, result))
     }

@@ -8,6 +8,7 @@ use foldhash::HashMap;
 use super::diagram::{Diagram, EMPTY, END, Node};
 use super::focus::{Focus, Focused};
 use super::judge::Judged;
+use super::saturation::Moves;
 use super::values::{NOTHING, Values};
 use super::{Search, Stop};
 use crate::engine::facts::{Facts, ones};
@@ -128,13 +129,14 @@ impl Search<'_> {
         if let Some(known) = done.get(&node).copied().or((node == END).then_some(EMPTY)) {
             return Ok(known);
         }
-        let base = self.diagram.stack.len();
+        let (base, mut moves) = (self.diagram.stack.len(), Moves::new());
         for position in self.diagram.span(node) {
             self.tick()?;
             let (value, child) = self.diagram.edge(position);
             let below = self.successors(level + 1, child, done)?;
             self.diagram.push(value, below);
-            for (next, operation) in self.moves(level, value, child) {
+            self.list_moves(level, value, child, &mut moves);
+            for &(next, operation) in &moves {
                 let reached = self.apply(operation, child)?;
                 self.diagram.push(next, reached);
             }
@@ -161,19 +163,19 @@ impl Search<'_> {
             return Ok(*known);
         }
         self.tick()?;
-        let base = self.diagram.stack.len();
+        let (base, mut moves) = (self.diagram.stack.len(), Moves::new());
         for position in self.diagram.span(node) {
             let (value, child) = self.diagram.edge(position);
-            let mut moves = super::saturation::Moves::new();
+            moves.clear();
             if operation == ANY_STEP {
-                moves = self.moves(level, value, child);
+                self.list_moves(level, value, child, &mut moves);
                 moves.push((value, ANY_STEP));
             } else if let (change, rest) = self.values.split(operation)
                 && self.values.has(value, self.values.needs(change))
             {
                 moves.push((self.values.change(change, value), rest));
             }
-            for (next, rest) in moves {
+            for &(next, rest) in &moves {
                 let kept = self.sources(level + 1, [rest, child, self.diagram.child(target, next)], done)?;
                 self.diagram.push(value, kept);
             }

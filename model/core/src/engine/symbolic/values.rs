@@ -31,6 +31,7 @@ struct Place {
 struct Value {
     place: u32,
     mail: u32,
+    progress: u32,
     /// The range in `Values::moves` of the steps that need no message from a lower level. The start is [`UNKNOWN`]
     /// until they are computed.
     moves: (u32, u32),
@@ -54,6 +55,8 @@ pub(super) type Move = (u32, u32);
 
 pub(super) struct Values {
     pub(super) actors: Box<dyn Actors>,
+    /// The levels that take steps, one bit each.
+    actor_levels: u32,
     place_numbers: HashMap<(usize, Local), u32>,
     places: Vec<Place>,
     value_numbers: HashMap<(u32, u32), u32>,
@@ -79,6 +82,7 @@ pub(super) struct Values {
 impl Values {
     pub(super) fn new(actors: Box<dyn Actors>) -> Self {
         Self {
+            actor_levels: (0..actors.levels()).map(|level| u32::from(actors.is_actor(level)) << level).sum(),
             actors,
             place_numbers: HashMap::default(),
             places: Vec::new(),
@@ -98,6 +102,10 @@ impl Values {
 
     pub(super) fn len(&self) -> usize {
         self.all.len()
+    }
+
+    pub(super) fn has_actor(&self, level: usize) -> bool {
+        self.actor_levels >> level & 1 == 1
     }
 
     /// The bytes that the tables will soon allocate at once.
@@ -140,7 +148,7 @@ impl Values {
     }
 
     pub(super) fn progress(&self, value: u32) -> u32 {
-        self.place_of(value).progress
+        self.all[value as usize].progress
     }
 
     /// Returns the number that identifies the list of in-flight messages in `value`.
@@ -151,8 +159,36 @@ impl Values {
     /// True if the message `needed` is in flight in `value`, or if it is [`UNKNOWN`].
     #[inline]
     pub(super) fn has(&self, value: u32, needed: u32) -> bool {
-        needed == UNKNOWN
-            || self.filters[value as usize] >> (needed % 32) & 1 == 1 && self.list(self.mail(value)).contains(&needed)
+        needed == UNKNOWN || self.list(self.mail(value)).contains(&needed)
+    }
+
+    /// A quick test that is true wherever [`Self::has`] is.
+    #[inline]
+    pub(super) fn may_have(&self, value: u32, needed: u32) -> bool {
+        needed == UNKNOWN || self.filters[value as usize] >> (needed % 32) & 1 == 1
+    }
+
+    /// Adds those of the list's messages to the set `messages` that go to an actor above `level`.
+    pub(super) fn add_upward(&self, list: u32, level: usize, messages: &mut SmallVec<[u32; 4]>) {
+        if list != NOTHING {
+            let events = self.actors.events();
+            for event in self.list(list).iter().filter(|event| events[**event as usize].level < level) {
+                if !messages.contains(event) {
+                    messages.push(*event);
+                }
+            }
+        }
+    }
+
+    /// Adds the steps in which the actor of `value`, at `level`, receives one of the list's messages.
+    #[inline]
+    pub(super) fn add_deliveries(&mut self, value: u32, level: usize, list: u32, moves: &mut Vec<Move>) {
+        if list == NOTHING {
+            return;
+        }
+        let (events, all) = (self.actors.events(), self.list(list).iter().copied());
+        let own: SmallVec<[u32; 16]> = all.filter(|event| events[*event as usize].level == level).collect();
+        moves.extend(own.into_iter().map(|event| self.take(value, event)));
     }
 
     pub(super) fn list(&self, list: u32) -> &[u32] {
@@ -176,7 +212,12 @@ impl Values {
 
     fn value(&mut self, place: u32, mail: u32) -> u32 {
         *self.value_numbers.entry((place, mail)).or_insert_with(|| {
-            self.all.push(Value { place, mail, moves: (UNKNOWN, UNKNOWN) });
+            self.all.push(Value {
+                place,
+                mail,
+                progress: self.places[place as usize].progress,
+                moves: (UNKNOWN, UNKNOWN),
+            });
             self.filters.push(self.lists[mail as usize].iter().fold(0, |bits, event| bits | 1 << (event % 32)));
             narrow(self.all.len() - 1)
         })
