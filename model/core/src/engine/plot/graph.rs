@@ -104,12 +104,16 @@ impl Graph {
         let (start, mut best) = (visit(0, false), None::<usize>);
         let (mut parents, mut queue) =
             (vec![Edge { to: NONE, action: None }; 2 * nodes.len()], VecDeque::from([start]));
+        let mut first_told = vec![NONE; nodes.len()];
+        for (index, (from, _)) in self.told.iter().enumerate().rev() {
+            first_told[*from as usize] = narrow(index);
+        }
         while let Some(at) = queue.pop_front() {
             let (node, is_met) = (at / 2, at % 2 == 1);
             if is_met && best.is_none_or(|best| rank(&nodes[node]) > rank(&nodes[best / 2])) {
                 best = Some(at);
             }
-            let told = &self.told[self.told.partition_point(|(from, _)| (*from as usize) < node)..];
+            let told = self.told.get(first_told[node] as usize..).unwrap_or_default();
             let told = told.iter().take_while(|(from, _)| *from as usize == node).map(|(_, edge)| edge);
             for edge in self.routine_of(node).iter().chain(told).filter(|edge| (edge.to as usize) < nodes.len()) {
                 let next = visit(edge.to as usize, is_met);

@@ -56,8 +56,8 @@ pub(crate) type State = [u32; 8];
 pub(crate) trait Stepper {
     /// Selects the state for the other methods.
     fn enter(&mut self, state: &State);
-    /// Lists the steps with their actions' indices. Blocked steps have no index.
-    fn moves(&mut self, moves: &mut Vec<(Option<usize>, Move)>);
+    /// Calls `each` for every step, with its action's index. Blocked steps have no index.
+    fn moves(&mut self, each: &mut dyn FnMut(Option<usize>, &Move));
     /// Takes the action with this index, after [`Self::moves`].
     fn take(&mut self, action: usize) -> State;
     /// `wanted` never grows from one call to the next.

@@ -69,14 +69,17 @@ fn identify(step: &Move, identity: &mut Identity) {
 #[derive(Default)]
 struct States {
     all: Vec<State>,
-    numbers: HashTable<u32>,
+    /// Each number with a part of its state's hash, so that the table can grow without reading the states.
+    numbers: HashTable<(u32, u32)>,
 }
 
 impl States {
     fn number(&mut self, state: &State) -> u32 {
-        let (all, hash) = (&mut self.all, |state: &State| FixedState::default().hash_one(state));
-        let entry = self.numbers.entry(hash(state), |at| all[*at as usize] == *state, |at| hash(&all[*at as usize]));
-        let number = *entry.or_insert(narrow(all.len())).get();
+        let (all, hash) = (&mut self.all, (FixedState::default().hash_one(state) >> 32) as u32);
+        let widened = |hash: u32| u64::from(hash) << 32 | u64::from(hash);
+        let is_same = |(at, other): &(u32, u32)| *other == hash && all[*at as usize] == *state;
+        let entry = self.numbers.entry(widened(hash), is_same, |(_, hash)| widened(*hash));
+        let (number, _) = *entry.or_insert((narrow(all.len()), hash)).get();
         if number as usize == all.len() {
             all.push(*state);
         }
@@ -111,7 +114,8 @@ struct Search<'a> {
     /// What each step does at the current position.
     turns: HashMap<Identity, Turn>,
     identity: Identity,
-    moves: Vec<(Option<usize>, Move)>,
+    /// The indices of the entered state's actions that are due, and what each does.
+    moves: Vec<(usize, Turn)>,
     blocked: Option<Blocked>,
     idle: BTreeMap<usize, String>,
     deviations: Deviations,
@@ -214,9 +218,8 @@ impl Search<'_> {
         if may_tell && plot.lines[position].event.is_none() {
             entries[position + 1].push((narrow(node), None, *state));
         }
-        moves.clear();
-        model.moves(moves);
-        for (index, step) in &*moves {
+        let mut first_blocked = None;
+        model.moves(&mut |index, step| {
             identity.clear();
             identify(step, identity);
             let turn = turns.get(&identity[..]).copied();
@@ -226,18 +229,25 @@ impl Search<'_> {
                 Turn::Routine => phase.is_some(),
                 Turn::Tells(_) => may_tell,
             };
-            if !is_due {
-                continue;
+            match index {
+                Some(index) if is_due => {
+                    deviations.note(position, step.deviation);
+                    moves.push((index, turn));
+                }
+                None if is_due && blocked.is_none() && first_blocked.is_none() => {
+                    first_blocked = Some((step.clone(), turn))
+                }
+                _ => {}
             }
-            let Some(index) = *index else {
-                blocked.get_or_insert_with(|| Blocked {
-                    position,
-                    reason: model.limit(step),
-                    routine: (turn == Turn::Routine).then(|| step.clone()),
-                });
-                continue;
-            };
-            deviations.note(position, step.deviation);
+        });
+        if let Some((step, turn)) = first_blocked {
+            *blocked = Some(Blocked {
+                position,
+                reason: model.limit(&step),
+                routine: (turn == Turn::Routine).then_some(step),
+            });
+        }
+        for (index, turn) in moves.drain(..) {
             let (action, next) = (Some(u16::try_from(index).expect("a state has few actions")), model.take(index));
             match (turn, &mut phase) {
                 (Turn::Tells(lines), _) => entries[position + lines].push((narrow(node), action, next)),

@@ -1,7 +1,9 @@
 //! The cached steps for a story's search, which takes one chosen step at a time and keeps every edge.
 
+use foldhash::HashMap;
 use stateright::Model;
 
+use super::event::Event;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{Events, NETWORK, Parts, Tables, VIOLATED};
@@ -32,6 +34,7 @@ pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> 
         state: tables.first_state(),
         actions: Vec::new(),
         unlimited_actions: Vec::new(),
+        events: HashMap::default(),
         facts: Memo::default(),
         steps: Memo::default(),
         networks: Memo::default(),
@@ -79,6 +82,8 @@ struct Cached<'a, P: Reads> {
     state: WorldState<P>,
     actions: Vec<ActionOf<P>>,
     unlimited_actions: Vec<ActionOf<P>>,
+    /// The tables have these numbers too, but behind a lock.
+    events: HashMap<ActionOf<P>, Event>,
     facts: Memo<8, Facts>,
     steps: Memo<3, Step>,
     networks: Memo<3, u32>,
@@ -92,7 +97,7 @@ impl<P: Reads> Stepper for Cached<'_, P> {
         self.baseline.take_if(|pair| pair.common_successors(&self.state).is_none());
     }
 
-    fn moves(&mut self, moves: &mut Vec<(Option<usize>, Move)>) {
+    fn moves(&mut self, each: &mut dyn FnMut(Option<usize>, &Move)) {
         let (world, name) = (&self.tables.world, self.verbs.name);
         self.actions.clear();
         world.actions(&self.state, &mut self.actions);
@@ -100,15 +105,17 @@ impl<P: Reads> Stepper for Cached<'_, P> {
         // Both lists are in the same order.
         let mut enabled = self.actions.iter().enumerate().peekable();
         for action in self.unlimited_actions.drain(..) {
-            let (index, step) = (enabled.next_if(|(_, own)| **own == action), name(world, &self.state, &action));
-            moves.push((index.filter(|_| !step.is_blocked).map(|(index, _)| index), step));
+            let index = enabled.next_if(|(_, own)| **own == action);
+            let step = name(world, &self.state, &action);
+            each(index.filter(|_| !step.is_blocked).map(|(index, _)| index), &step);
         }
         assert!(enabled.next().is_none(), "a model without budgets has every step of the model");
     }
 
     fn take(&mut self, action: usize) -> Parts {
         let Self { tables, misses, parts, .. } = self;
-        let (event, mut next) = (tables.event(self.actions[action]), *parts);
+        let event = *self.events.entry(self.actions[action]).or_insert_with_key(|action| tables.event(*action));
+        let mut next = *parts;
         let step = self.steps.get(event.key(parts), || misses.step(parts, event, &mut LabelSets::default()));
         next[event.actor()] = step.local;
         next[VIOLATED] |= step.violated;
