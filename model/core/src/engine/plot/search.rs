@@ -235,7 +235,7 @@ impl Search<'_> {
                     moves.push((index, turn));
                 }
                 None if is_due && blocked.is_none() && first_blocked.is_none() => {
-                    first_blocked = Some((step.clone(), turn))
+                    first_blocked = Some((step.clone(), turn));
                 }
                 _ => {}
             }

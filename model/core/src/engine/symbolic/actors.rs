@@ -126,7 +126,7 @@ impl<P: Reads> Typed<P> {
         P::prune(&mut blank, u32::MAX);
         let (states, actions, views) = (Numbered::default(), Numbered::default(), Numbered::default());
         let (assembled, events) = (RefCell::new((initial.clone(), vec![Local::NONE; levels.len()])), Vec::new());
-        Self { hints, world, initial, levels, forgetter, lean, states, actions, events, views, blank, assembled }
+        Self { world, hints, initial, levels, forgetter, lean, states, actions, events, views, blank, assembled }
     }
 
     fn level(&self, id: u8) -> usize {

@@ -108,7 +108,10 @@ impl Search<'_> {
                 }
             }
         }
-        // The values of the given node come first, and are already in order.
+        #[expect(
+            clippy::stable_sort_primitive,
+            reason = "it exploits that the given node's values are already in order"
+        )]
         growing.values.sort();
         let base = self.diagram.stack.len();
         let edge = |value: u32| (value, std::mem::take(&mut self.growing[value as usize]).child);
