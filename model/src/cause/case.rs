@@ -34,11 +34,13 @@ const MOST_SEARCHES: usize = 2000;
 
 /// A configuration's name, the wanted property or `None` for all, and the limit of states.
 type Search = (String, Option<usize>, Option<u64>);
+/// Each violated property, with its steps.
+type Violations = Vec<(usize, Script)>;
 
 thread_local! {
     /// Many violations shrink to the same bounds, so their diagnoses repeat each other's searches. Each hunt diagnoses on a
     /// thread of its own, so its counted work does not depend on what ran before it.
-    static SEARCHED: RefCell<HashMap<Search, Vec<Case>>> = RefCell::default();
+    static SEARCHED: RefCell<HashMap<Search, Violations>> = RefCell::default();
 }
 
 #[derive(Clone)]
@@ -232,7 +234,10 @@ impl<'a> Lab<'a> {
         let key = (custom.subject.name().to_owned(), property, limits.states);
         if let Some(known) = SEARCHED.with_borrow(|searched| searched.get(&key).cloned()) {
             // Another question can have led to this configuration.
-            return known.into_iter().filter_map(|case| self.moved(&case, question.clone())).collect();
+            return known
+                .iter()
+                .filter_map(|(property, script)| self.case(question.clone(), *property, script))
+                .collect();
         }
         let cases = search();
         if limits.stopped().is_none() && limits.memory_bytes.is_none() {
@@ -240,7 +245,7 @@ impl<'a> Lab<'a> {
                 if searched.len() >= MOST_SEARCHES {
                     searched.clear();
                 }
-                searched.insert(key, cases.clone());
+                searched.insert(key, cases.iter().map(|case| (case.property, case.script.clone())).collect());
             });
         }
         cases
