@@ -96,15 +96,8 @@ pub(crate) fn compare_sends<V: Playable>(
     differences: &mut Vec<Difference>,
 ) {
     let mut unexpected: Vec<&V::Message> = got.values().collect();
-    let mut missing = Vec::new();
-    for (name, message) in expected {
-        match unexpected.iter().position(|got| *got == message) {
-            Some(found) => {
-                unexpected.remove(found);
-            }
-            None => missing.push((name, message)),
-        }
-    }
+    let mut missing: Vec<_> = expected.iter().collect();
+    missing.retain(|(_, message)| unexpected.extract_if(.., |got| got == message).next().is_none());
     let mut unexpected = unexpected.into_iter();
     let nothing = || "nothing".to_owned();
     for (name, message) in missing {
