@@ -12,10 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 import designs
-from designs import KAFKA, ROOT, Design, read, report
-
-# In the models, these rejected designs violate nothing that Kafka's own design does not.
-WITHOUT_FLAW = {"unknown-epoch-to-high-watermark", "batch-base-after-cut", "client-listener"}
+from designs import FIXED, KAFKA, ROOT, Design, read, report
 
 
 @dataclass(frozen=True)
@@ -28,20 +25,27 @@ class Change:
     finding: str | None = None
 
 
+def violates(program: str, configuration: str, property_id: str) -> bool:
+    verdicts = report(program, ["check", configuration], keeps_mutant=True)["verdicts"]
+    return any(one["property"] == property_id and "path" in one for one in verdicts)
+
+
 def rejected(program: str, model: str) -> Iterator[Change]:
     """A mutant stays in its own variant. Rules are applied to Kafka 4.4."""
     for name, proposal in read("model/designs.yaml")["proposals"].items():
-        protocol, design, _ = proposal["configuration"].split("/")
+        protocol, design, bounds = proposal["configuration"].split("/")
         variant, _, mutant = design.partition("+")
         if protocol != model or "property" not in proposal:
             continue
-        harm = None if name in WITHOUT_FLAW else "violates"
+        # Its flaw is a violation that `--alternatives` shows, and that the fixed variant lacks within the same bounds.
+        own, fixed = (violates(program, f"{model}/{one}/{bounds}", proposal["property"]) for one in (design, FIXED))
+        harm = "violates" if own and not fixed else None
         if mutant:
             yield Change(name, Design(model, variant, (), mutant), harm)
             continue
         rules = designs.question(program, proposal["configuration"])["rules"]
-        own = {f"{key}={str(value).lower()}" for key, value in rules.items()}
-        flaws = [key.split() for key in read("model/src/cause/rejected.yaml") if set(key.split()) <= own]
+        values = {f"{key}={str(value).lower()}" for key, value in rules.items()}
+        flaws = [key.split() for key in read("model/src/cause/rejected.yaml") if set(key.split()) <= values]
         yield Change(name, Design(model, KAFKA, tuple(rule for flaw in flaws for rule in flaw)), harm)
 
 

@@ -5,6 +5,8 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
+use std::collections::HashSet;
+
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::registry::custom::{Custom, Question};
 
@@ -16,6 +18,7 @@ use crate::cause::{Case, Cause, repaired};
 /// The limit of a search on the other side, once a shorter one has left an entry undecided.
 const LAST_STATES: u64 = 2_000_000;
 const CUT: &str = "the search of its bounds was too large";
+const PERMITTED: &str = "the settings still permit this loss, so larger bounds can have it";
 const HIDDEN: &str = "another violation of that property hides it from the search of its bounds";
 
 /// What the user's change does to a violation.
@@ -34,8 +37,12 @@ pub(crate) enum Effect {
 pub(crate) enum Presence {
     /// The same steps violate the property there, or other steps with the same cause in the same bounds.
     Same(Case),
-    /// Only other bounds have the cause there.
-    Elsewhere(Case),
+    /// Other bounds have the cause there.
+    Elsewhere {
+        case: Case,
+        /// True if a whole search has shown that the same bounds lack it.
+        is_earlier: bool,
+    },
     Absent,
     /// The steps are harmless there, and no known path has the cause, but the search of their bounds did not finish.
     NotFound(&'static str),
@@ -104,7 +111,7 @@ impl Hunt<'_> {
         let mut fixed = Vec::new();
         for entry in baseline.entries().into_iter().filter(|entry| self.shown(&entry.name()).is_none()) {
             match compared(&entry, (baseline, self), Effect::Fixed) {
-                Compared { presence: Presence::Same(case) | Presence::Elsewhere(case), .. } => {
+                Compared { presence: Presence::Same(case) | Presence::Elsewhere { case, .. }, .. } => {
                     let diagnosis = self.lab.diagnose(&case);
                     self.record(Entry { diagnosis, case, ..entry });
                 }
@@ -113,8 +120,17 @@ impl Hunt<'_> {
         }
         let mut entries = self.entries();
         for entry in &mut entries {
-            entry.compared = Some(compared(entry, (self, baseline), Effect::Added));
+            let compared = compared(entry, (self, baseline), Effect::Added);
+            // If the change also permits the steps of one of the baseline's bugs, that bug's fix no longer stops them.
+            if let (Presence::Same(there), Cause::Several) = (&compared.presence, entry.cause())
+                && let Some(known) = Some(baseline.lab.diagnose(there)).filter(|one| !one.cause.is_new())
+            {
+                entry.diagnosis = known;
+            }
+            entry.compared = Some(compared);
         }
+        let mut names = HashSet::new();
+        entries.retain(|entry| names.insert(entry.name()));
         self.found().entries = entries;
         fixed
     }
@@ -122,9 +138,15 @@ impl Hunt<'_> {
     /// Looks for a violation of `other` on this side. If this side lacks it, the change has the effect `if_absent`.
     fn compared(&self, other: &Self, (cause, case): (&Cause, &Case), if_absent: Effect, limits: &Limits) -> Compared {
         let counterparts = self.counterparts(other, case);
-        let presence = self.presence(cause, case, &counterparts, limits);
+        let presence = match self.presence(cause, case, &counterparts, limits) {
+            // A setting such as a higher `min.insync.replicas` only makes such a loss need more brokers or faults.
+            Presence::Absent if if_absent == Effect::Fixed && cause.permitted().is_some() => {
+                Presence::Undecided(PERMITTED)
+            }
+            presence => presence,
+        };
         let effect = match presence {
-            Presence::Same(_) | Presence::Elsewhere(_) => Effect::Unchanged,
+            Presence::Same(_) | Presence::Elsewhere { .. } => Effect::Unchanged,
             Presence::Absent => if_absent,
             // A counterexample is enough to blame a change, but only a whole search can credit it.
             Presence::NotFound(_) if if_absent == Effect::Added => Effect::Added,
@@ -163,7 +185,7 @@ impl Hunt<'_> {
         // Events alone can match a new bug too, so the cause's fix must confirm them, unless only settings differ.
         let is_stopped = cause.repair().is_some_and(|fix| !self.lab.survives(case, [&fix]));
         if is_stopped || self.lab.moved(case, own.clone()).is_some() {
-            return Presence::Elsewhere(elsewhere);
+            return Presence::Elsewhere { case: elsewhere, is_earlier: searched.is_ok() };
         }
         let script = case.custom.subject.script(&case.path);
         let mut properties = 0..case.custom.subject.properties().len();

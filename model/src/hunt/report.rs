@@ -170,13 +170,14 @@ fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
     let (compared, fails) = (entry.compared.as_ref()?, |case: &Case| format!("FAIL, {}", counted(case.path.steps())));
     let other = match &compared.presence {
         Presence::Same(case) => fails(case),
-        Presence::Elsewhere(_) => "FAIL, other bounds".to_owned(),
+        Presence::Elsewhere { .. } => "FAIL, other bounds".to_owned(),
         Presence::Absent => "PASS".to_owned(),
         Presence::NotFound(_) | Presence::Undecided(_) => "not found".to_owned(),
     };
     let name = entry.diagnosis.label().unwrap_or_else(|| entry.diagnosis.property.to_owned());
     let [without, with] = if is_of_baseline { [fails(&entry.case), other] } else { [other, fails(&entry.case)] };
-    Some(vec![compared.effect.to_string(), name, without, with])
+    let is_permitted = compared.effect == Effect::Added && !entry.is_added();
+    Some(vec![if is_permitted { "permitted".to_owned() } else { compared.effect.to_string() }, name, without, with])
 }
 
 fn title(entry: &Entry) -> String {
@@ -214,8 +215,11 @@ fn comparison(outcome: &Outcome, entry: &Entry) -> String {
     let parting = compared.parting.iter().map(|(step, how)| format!("The designs part at step {step}. {how}"));
     let mut sentences: Vec<_> = parting.collect();
     sentences.extend(match &compared.presence {
-        Presence::Elsewhere(_) => {
-            Some(format!("{there}, other bounds have the same cause, so the change only reaches it earlier."))
+        Presence::Elsewhere { is_earlier: true, .. } => {
+            Some(format!("{there}, only other bounds have the same cause, so the change reaches it earlier."))
+        }
+        Presence::Elsewhere { .. } => {
+            Some(format!("{there}, other bounds have the same cause, and the search of these was undecided."))
         }
         Presence::NotFound(why) | Presence::Undecided(why) => {
             Some(format!("{there}, these steps do not violate the property, but the experiment is undecided: {why}."))
@@ -445,7 +449,7 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "change": entry.effect(),
         "other_configuration": entry.compared.as_ref().and_then(|one| Some(one.other.as_ref()?.subject.name())),
         "parts_at": entry.compared.as_ref().and_then(|one| Some(one.parting.as_ref()?.0)),
-        "reached_earlier": entry.compared.as_ref().is_some_and(|one| matches!(one.presence, Presence::Elsewhere(_))),
+        "reached_earlier": entry.compared.as_ref().is_some_and(|one| matches!(one.presence, Presence::Elsewhere { is_earlier: true, .. })),
         "new": entry.is_new() && entry.effect() != Some(Effect::Fixed),
         "expected_by_file": entry.is_expected,
         "regression": entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,

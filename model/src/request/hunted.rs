@@ -12,7 +12,7 @@ use indexmap::IndexMap;
 
 use super::advice;
 use super::expectations::with_causes;
-use super::overrides::{Overrides, refuse_unsafe_fixes};
+use super::overrides::{Overrides, refuse_unsafe_fixes, warn_of_idle_rules};
 use super::wording::own_rules;
 use crate::check::own::OwnCheck;
 use crate::error::CliError;
@@ -51,6 +51,7 @@ impl Hunted {
         let of_files = checks.iter().map(|check| (Self::of_file(check, registry), &check.given.bounds[..]));
         for (hunted, in_file) in variants.chain(of_files) {
             let mut hunted = hunted?;
+            warn_of_idle_rules(rule, &hunted.question, registry);
             hunted.question.bounds.extend_from_slice(set);
             hunted.question.rules.extend_from_slice(rule);
             hunted.keep_settings(in_file, registry)?;

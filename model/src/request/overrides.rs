@@ -90,6 +90,7 @@ impl Overrides {
             let given = self.applied_to(question_named(name, registry)?, walks);
             let custom = registry.customize(&given).map_err(|error| with_meant_keys(error, &given, registry))?;
             warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &custom);
+            warn_of_idle_rules(&self.rule, &question_named(name, registry)?, registry);
             let is_renamed = name.split(':').next() != custom.subject.name().split(':').next();
             checks.push(OwnCheck {
                 expected: Expected::default(),
@@ -242,6 +243,17 @@ pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], custom: &Custom) {
         for (name, value) in given.filter(|(name, value)| key.translated(name, value) != key.translated(last, wins)) {
             warn(&format!("{last}={wins} overrides {name}={value}"));
         }
+    }
+}
+
+/// Warns of each rule that `question` already has with that value. The registry does the same for the name of a fix.
+pub(crate) fn warn_of_idle_rules(rules: &[(String, String)], question: &Question, registry: &Registry) {
+    let Ok(own) = registry.customize(question) else { return };
+    let is_own =
+        |(name, value): &&(String, String)| own.rules.iter().any(|key| key.name == *name && text(&key.value) == *value);
+    // After another rule, this one can restore the value.
+    for (name, value) in rules.iter().take_while(is_own) {
+        warn(&format!("{name}={value} has no effect, because the design already has that value"));
     }
 }
 

@@ -83,3 +83,43 @@ fn an_expectation_that_cannot_apply_is_refused() {
         expect(&folder, "check q.yaml", code, &[]);
     }
 }
+
+#[test]
+fn a_setting_does_not_fix_a_loss_that_it_still_permits() {
+    let folder = Folder::new();
+    expect(&folder, &format!("hunt replication/4.4 --set min.insync.replicas=2 --set unclean=1 {HUNT}"), 0, &[]);
+    let report = folder.report();
+    let fixed = report["fixed"].as_array().expect("a list");
+    assert!(fixed.iter().all(|entry| entry["change"] != "fixed"), "{fixed:#?}");
+}
+
+/// With the mutant, the finding's own fix no longer stops its steps.
+#[test]
+fn a_finding_keeps_its_name_under_a_mutant_that_permits_its_steps_too() {
+    let folder = Folder::new();
+    expect(&folder, &format!("hunt classic/4.4+generation-not-checked {HUNT}"), 1, &[]);
+    for entry in folder.report()["verdicts"].as_array().expect("a list") {
+        assert_eq!(entry["new"], entry["change"] == "added", "{entry}");
+    }
+}
+
+#[test]
+fn a_property_that_the_change_leaves_unexercised_is_not_fixed() {
+    let check = "check compaction/4.4/general:offsets=3:rolls=1:clock=3:watch=true --rule stamp=clean";
+    expect(&Folder::new(), check, 0, &["not exercised", "0 properties fixed, 0 left, 0 broken, 1 undecided"]);
+}
+
+#[test]
+fn a_rule_that_the_design_already_has_gets_a_warning() {
+    let folder = Folder::new();
+    for command in ["check fencing/4.4/general:commits=1", &format!("hunt fencing/4.4 {HUNT}")] {
+        expect(&folder, &format!("{command} --rule unrevoked_exit=epoch-kept"), 0, &["already has that value"]);
+    }
+    expect(&folder, "check KIP-1251 --rule unrevoked_exit=epoch-kept", 0, &["already has your rule"]);
+}
+
+#[test]
+fn a_kip_does_not_list_a_fault_as_both_covered_and_not_covered() {
+    let text = expect(&Folder::new(), "check KIP-101", 0, &["2 crashes"]);
+    assert!(!text.split_once("Not covered:").expect("that line").1.contains("broker crashes"), "{text}");
+}

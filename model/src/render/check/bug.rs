@@ -150,9 +150,23 @@ impl<'a> Compared<'a> {
             }
             open.extend(verbose.then(|| self.differences(filled)));
         }
+        // One table can have a fault that another lacks.
+        let seen =
+            self.tables.iter().flat_map(Filled::all).filter_map(|run| run.unviolated.as_ref()?.observed.as_ref());
+        for seen in seen {
+            absent.retain(|words| !seen.faults.iter().any(|fault| fault.words == *words && seen.has(fault)));
+        }
         let absent = first_of(&Vec::from_iter(absent), 3, "other faults").join(", ");
         let _ = write!(out, "\n{}{}", covered(&[tried.join("; "), absent]), self.broken_elsewhere());
         out.extend(open);
+        let repeats = |table: &Filled<'_>| {
+            let name = |column| table.run(column).map(|run| run.subject.name());
+            name(Column::Change).is_some() && name(Column::Change) == name(Column::With)
+        };
+        if self.tables.iter().any(repeats) {
+            let with = self.heading(Column::With);
+            out += &paragraph(&format!("Warning: the column \"{with}\" already has your rule, so it changes nothing."));
+        }
         if alternatives && self.comparison.kip.is_some() {
             out += &self.rejected();
             let tables = self.comparison.alternatives.iter().filter(|_| verbose);

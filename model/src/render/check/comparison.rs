@@ -67,6 +67,7 @@ fn results(runs: &[&Run]) -> Vec<Vec<String>> {
     let others = |run: &Run| {
         let others = run.subject.properties().into_iter().filter(|one| !violated.contains(one.id));
         match others.partition::<Vec<_>, _>(|one| holds(run, one.id)) {
+            _ if run.unviolated.is_none() => "cut short".to_owned(),
             (hold, open) if open.is_empty() => format!("{} hold", hold.len()),
             (hold, open) => format!("{} hold, {} undecided", hold.len(), open.len()),
         }
@@ -107,7 +108,8 @@ pub(super) fn against(baseline: &Run, run: &Run) -> String {
     violated(&[baseline, run]).iter().for_each(|id| totals.add(baseline, run, id));
     let rows =
         [vec![vec![String::new(), name.clone(), "with the change".to_owned()]], results(&[baseline, run])].concat();
-    format!("  Against {name}: {}.\n{}", totals.text(), grid::table(&rows))
+    let caveat = if baseline.unviolated.is_none() { ", whose search was cut short" } else { "" };
+    format!("  Against {name}{caveat}: {}.\n{}", totals.text(), grid::table(&rows))
 }
 
 pub(super) fn left_open(runs: &[&Run]) -> Vec<String> {

@@ -12,7 +12,7 @@ impl Counterexample {
     }
 
     fn numbered(&self) -> String {
-        let step = |(action, effects): &(String, String)| match format!("{action:.0$}", COLUMNS - 6) {
+        let step = |(action, effects): &(String, String)| match wrap(action, COLUMNS - 6).join("\n") {
             action if effects.is_empty() => action,
             action if action.len() + effects.len() + 11 <= COLUMNS => format!("{action}  => {effects}"),
             action => format!("{action}\n  => {}", wrap(effects, COLUMNS - 11).join("\n     ")),

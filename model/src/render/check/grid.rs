@@ -62,6 +62,8 @@ pub(super) struct Totals {
     fixed: usize,
     left: usize,
     broken: usize,
+    /// The later design has no violation of these, but its search did not show that they hold.
+    undecided: usize,
     /// The names of the causes of those that are left.
     causes: IndexSet<String>,
 }
@@ -77,7 +79,8 @@ impl Totals {
             [false, true] if before.unviolated.is_some() && after.job.baseline.is_none() && !is_kafkas => {
                 self.broken += 1;
             }
-            [true, false] if after.unviolated.is_some() => self.fixed += 1,
+            [true, false] if holds(after, id) => self.fixed += 1,
+            [true, false] => self.undecided += 1,
             [_, true] => {
                 self.left += 1;
                 self.causes.extend(after.causes.get(id).and_then(crate::cause::Diagnosis::label));
@@ -88,11 +91,12 @@ impl Totals {
 
     /// As in "2 properties fixed, 1 left to KIP-320, 0 broken".
     pub(super) fn text(&self) -> String {
-        let Self { fixed, left, broken, causes } = self;
+        let Self { fixed, left, broken, undecided, causes } = self;
+        let undecided = if *undecided == 0 { String::new() } else { format!(", {undecided} undecided") };
         let cause =
             causes.first().filter(|_| causes.len() == 1).map(|cause| format!(" to {cause}")).unwrap_or_default();
         format!(
-            "{fixed} {} fixed, {left} left{cause}, {broken} broken",
+            "{fixed} {} fixed, {left} left{cause}, {broken} broken{undecided}",
             if *fixed == 1 { "property" } else { "properties" }
         )
     }
