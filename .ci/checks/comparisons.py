@@ -23,6 +23,8 @@ class Change:
     flaw: str | None = None
     # The finding that it must fix.
     finding: str | None = None
+    # True for a rejected design, and for a fix with a known limit of its own.
+    may_add: bool = False
 
 
 def violates(program: str, configuration: str, property_id: str) -> bool:
@@ -32,38 +34,49 @@ def violates(program: str, configuration: str, property_id: str) -> bool:
 
 def rejected(program: str, model: str) -> Iterator[Change]:
     """A mutant stays in its own variant. Rules are applied to Kafka 4.4."""
-    for name, proposal in read("model/designs.yaml")["proposals"].items():
+    table = read("model/designs.yaml")
+    for kip, name in ((kip, name) for kip, entry in table["kips"].items() for name in entry.get("rejected", [])):
+        proposal = table["proposals"][name]
         protocol, design, bounds = proposal["configuration"].split("/")
         variant, _, mutant = design.partition("+")
-        if protocol != model or "property" not in proposal:
+        if protocol != model:
             continue
         # Its flaw is a violation that `--alternatives` shows, and that the fixed variant lacks within the same bounds.
         own, fixed = (violates(program, f"{model}/{one}/{bounds}", proposal["property"]) for one in (design, FIXED))
         harm = "violates" if own and not fixed else None
         if mutant:
-            yield Change(name, Design(model, variant, (), mutant), harm)
+            yield Change(name, Design(model, variant, (), mutant), harm, may_add=True)
             continue
         rules = designs.question(program, proposal["configuration"])["rules"]
         values = {f"{key}={str(value).lower()}" for key, value in rules.items()}
         flaws = [key.split() for key in read("model/src/cause/rejected.yaml") if set(key.split()) <= values]
-        yield Change(name, Design(model, KAFKA, tuple(rule for flaw in flaws for rule in flaw)), harm)
+        changes = [rule for flaw in flaws for rule in flaw]
+        # A design for the client replaces the KIP's change of the broker, so it must do without that.
+        undone = [f"{kip}=undone"] if all(rule.startswith("client=") for rule in changes) else []
+        yield Change(name, Design(model, KAFKA, (*undone, *changes)), harm, may_add=True)
 
 
 def ours(model: str) -> Iterator[Change]:
     listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
     costs = dict(re.findall(rf"^(?:harmful|released) {model}/\S+ (\S+) (.*)", listed, re.MULTILINE))
     fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
+    with_limits = {limit.get("with") for limit in read(f"model/causes/{model}.yaml")["limits"]}
     for rule in dict.fromkeys([*fixes, *costs]):
-        yield Change(rule, Design(model, KAFKA, (rule,)), costs.get(rule), fixes.get(rule))
+        yield Change(rule, Design(model, KAFKA, (rule,)), costs.get(rule), fixes.get(rule), rule in with_limits)
 
 
 def problems(args: argparse.Namespace, change: Change) -> list[str]:
-    result = report(args.program, ["hunt", change.design.name, *change.design.flags, f"--effort={args.effort}"])
+    command = ["hunt", change.design.name, *change.design.flags, f"--effort={args.effort}"]
+    result = report(args.program, command)
     if "error" in result:
         return [result["error"]]
-    added = [one for one in result["verdicts"] if one["change"] == "added" and not one["permitted"]]
-    fixed = {one["cause"] for one in result["fixed"] if one["change"] == "fixed"}
-    cost = (result["cost"] or {}).get("harm", "")
+    hunts = [result]
+    # Some findings need an event that is off by default, such as an unclean election.
+    if change.finding and all(one["cause"] != change.finding for one in result["fixed"]):
+        hunts = report(args.program, [*command, "--more-events"]).get("hunts", hunts)
+    added = [one for hunt in hunts for one in hunt["verdicts"] if one["change"] == "added" and not one["permitted"]]
+    fixed = {one["cause"] for hunt in hunts for one in hunt["fixed"] if one["change"] == "fixed"}
+    cost = " ".join(hunt["cost"]["harm"] for hunt in hunts if hunt["cost"])
     harms = [cost, *(f"violates {name}" for one in added for name in one["properties"])]
     causes = ", ".join(f"{one['cause']} ({one['property']})" for one in added)
     print(f"{change.name}: {result['summary']} Fixed: {', '.join(sorted(fixed))}. Added: {causes}. {cost}", flush=True)
@@ -73,7 +86,7 @@ def problems(args: argparse.Namespace, change: Change) -> list[str]:
         found.append(f"it does not fix {change.finding}")
     if change.flaw and not any(change.flaw in harm for harm in harms):
         found.append(f"the hunt misses its flaw: {change.flaw}")
-    if not change.flaw and (added or cost):
+    if not change.flaw and not change.may_add and (added or cost):
         found.append("it adds a violation")
     return found
 

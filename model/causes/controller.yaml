@@ -66,3 +66,12 @@ limits:
       If that replica fails before the election, Kafka elects the next one, unless you have stopped the others.
       If you remove the disk from log.dirs, also delete .kafka_cleanshutdown from the remaining disks before the start,
       which takes the broker out of the ELR of all its partitions.
+
+- cause: Late metadata hides an ISR member from DeleteRecords, because the leader still sees that broker as fenced.
+  harm: undeleted records
+  trigger: ["Fenced < IsrChanged < FencedReplicaSkipped, LateMetadata < FencedReplicaSkipped"]
+  report:
+    name: deletion-skips-isr-member
+    impact: Consumers read records that DeleteRecords has deleted
+    harm: wrong data
+    features: [KIP-497, KIP-500]

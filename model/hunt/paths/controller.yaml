@@ -94,3 +94,7 @@
   configuration: controller/fixed+directory-clears-elr/new-disk
   property: C1
   path: 0/3/0/0/1/0/0/0
+- about: limit-late-metadata-hides-an-isr-member
+  configuration: controller/fixed/general:late=B:fences=2:elections=1:deletions=1
+  property: C3
+  path: 0/0/0/0/0/0/1/0/0/2/1/0/0/0/0/2/3/0

@@ -188,7 +188,7 @@ impl Outcome {
         ledger.require(&self.label.name, is_explained || self.coverage.has_evidence && self.untested.is_empty(), || {
             let limit = if self.effort.is_some() { "--effort" } else { "--time-limit" };
             if self.coverage.has_evidence {
-                return format!("{} Raise {limit}, or list that key under `untested` in a file's `expect`.", self.untested.join(" "));
+                return format!("{} Raise {limit}, add --more-events, or list that key under `untested` in a file's `expect`.", self.untested.join(" "));
             }
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });

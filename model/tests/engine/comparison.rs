@@ -1,5 +1,7 @@
 //! What a change fixes and adds, in `hunt` and in `check`. The laws of that comparison are tested in `hunt/laws.rs`.
 
+use std::collections::HashSet;
+
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
@@ -116,6 +118,13 @@ fn a_rule_that_the_design_already_has_gets_a_warning() {
         expect(&folder, &format!("{command} --rule unrevoked_exit=epoch-kept"), 0, &["already has that value"]);
     }
     expect(&folder, "check KIP-1251 --rule unrevoked_exit=epoch-kept", 0, &["already has your rule"]);
+}
+
+#[test]
+fn each_bug_of_a_kip_has_its_own_command_in_changed_bounds() {
+    let text = expect(&Folder::new(), "check KIP-320 --set writes=1", 0, &["KAFKA-7747"]);
+    let commands: Vec<_> = text.lines().filter(|line| line.contains(" show ")).collect();
+    assert!(commands.len() > 1 && commands.iter().collect::<HashSet<_>>().len() == commands.len(), "{text}");
 }
 
 #[test]

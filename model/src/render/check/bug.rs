@@ -276,9 +276,14 @@ impl<'a> Compared<'a> {
             });
             sentences.extend(bug.finding().and_then(withdrawal));
         }
-        let table = self.tables.iter().find(|one| one.table.changes.is_some());
-        let row = table.and_then(|one| {
-            Some((one, violated(&[one.runs[0].1]).into_iter().min_by_key(|id| !one.rows.contains(id))?))
+        // With several bugs, the command must show this one.
+        let mut tables = self.tables.iter().filter(|one| one.table.changes.is_some());
+        let row = tables.find_map(|one| {
+            let before = one.runs[0].1;
+            let is_own = |id: &&str| {
+                self.comparison.bugs.len() == 1 || before.causes.get(id).is_some_and(|cause| bug.is_cause(cause))
+            };
+            Some((one, violated(&[before]).into_iter().filter(is_own).min_by_key(|id| !one.rows.contains(id))?))
         });
         let arguments = match row {
             Some((one, id)) => format!(
