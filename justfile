@@ -112,7 +112,7 @@ bench-spread *CONFIGS:
 # Count the mutants in Kafka's own code that the traces kill.
 [group('measurements')]
 strength:
-    conformance/drivers/kafka/strength/measure.py
+    conformance/evidence/mutation/measure.py
 
 # Test the eight example consumers and rewrite docs/findings/clients.md.
 [group('measurements')]

@@ -187,11 +187,11 @@
       run: |
         for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script"; done
         $drivers/kafka/finding lost-ack
-        fencepost-conformance replay $drivers/kafka/fixes/traces/truncated-commit.yaml
+        fencepost-conformance replay $evidence/patches/traces/truncated-commit.yaml
         python3 $drivers/kafka-broker/test_survey.py
         python3 $drivers/kafka-releases/test_kips.py
         python3 $drivers/kafka/test_origins.py
-        python3 $drivers/kafka/fixes/test_commit.py DataTest
+        python3 $evidence/patches/test_commit.py DataTest
     fuzz-kafka:
       guards: Kafka's classes and the reference agree on 30 seeded sequences.
       needs: [java, programs]

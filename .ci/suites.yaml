@@ -206,7 +206,7 @@ sweeps:
   all-commits:
     guards: Git applies each of our patches and tests to Kafka's sources.
     needs: [java]
-    run: python3 $drivers/kafka/fixes/test_commit.py
+    run: python3 $evidence/patches/test_commit.py
   all-pages:
     guards: The explorer and the gallery work in Chromium, for every model and finding.
     needs: [chromium, node, programs]
@@ -335,11 +335,11 @@ targets:
   live-logs:
     guards: The files of a cluster that elects, truncates, moves replicas and restarts pass `verify-log`, and planted damage does not.
     needs: [kafka, programs]
-    run: SEED=$SEED $drivers/kafka-broker/demo $drivers/kafka-broker/scenarios/checks/LiveLogs.java --expect-fixed
+    run: SEED=$SEED $drivers/kafka-broker/demo $evidence/demos/checks/LiveLogs.java --expect-fixed
   precedence:
     guards: Kafka takes each setting from the place that `findings` assumes.
     needs: [kafka]
-    run: $drivers/kafka-broker/demo $drivers/kafka-broker/scenarios/checks/Precedence.java --expect-fixed
+    run: $drivers/kafka-broker/demo $evidence/demos/checks/Precedence.java --expect-fixed
   all-clients:
     guards: A consumer library gives its documented results, also on a real cluster.
     each: [java, librdkafka, franz-go, kafka-python, sarama, kafka-go, kafkajs, aiokafka]
@@ -422,16 +422,16 @@ figures:
     guards: The traces catch the bugs planted in Kafka's classes.
     each: 4
     needs: [classes 4.4.0, programs]
-    run: $drivers/kafka/strength/measure.py --part {}
+    run: $evidence/mutation/measure.py --part {}
   address-strength:
     guards: A replay by address catches the bugs planted in a running broker.
     each: 5
     needs: [classes 4.4.0, programs]
-    run: $drivers/kafka/strength/by_address.py --part {}
+    run: $evidence/mutation/by_address.py --part {}
   histories-strength:
     guards: The histories catch the bugs planted in Kafka's group coordinator.
     needs: [java]
-    run: $drivers/kafka/strength/plant.py
+    run: $evidence/mutation/plant.py
   tables:
     guards: The tables of mutants, and of results on each driver that is built, can be written.
     needs: [go, programs, tests]

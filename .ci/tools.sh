@@ -5,6 +5,8 @@ tools=${XDG_CACHE_HOME:-$HOME/.cache}/fencepost-ci
 export PATH=$PATH:$tools/bin
 export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
 drivers=conformance/drivers
+# shellcheck disable=SC2034 # The gates read it.
+evidence=conformance/evidence
 nightly="nightly-2026-05-20"
 # The releases whose stored files must open, the oldest first.
 # shellcheck disable=SC2034 # The gates read it.

@@ -58,9 +58,9 @@ classpath() {
 # The programs for old releases use classes that Kafka no longer has, so each gets the last release that it runs on.
 lint_java() {
   local driver=conformance/drivers/kafka path group
-  local old=$driver-releases
+  local old=$driver-releases with_brokers="$driver-broker|conformance/evidence/(demos|cluster-demos|patches)"
   select_files '\.java$' || return 0
-  mapfile -t group < <(printf '%s\n' "${files[@]}" | grep -E "^$driver(-broker|/fixes)/")
+  mapfile -t group < <(printf '%s\n' "${files[@]}" | grep -E "^($with_brokers)/")
   path=$(classpath "$driver-broker")
   javac_lint "$path" "${group[@]}" "$old"/{OwnerCommit,Report}.java
   path=$("$old/classpath" 3.1.0)
@@ -68,7 +68,7 @@ lint_java() {
   mapfile -t group < <(printf '%s\n' "${files[@]}" | grep "^$old/" | grep -vE '/(OwnerCommit|Compaction)\.java$')
   path=$("$old/classpath" 2.3.0)
   javac_lint "$path" "${group[@]}"
-  mapfile -t group < <(printf '%s\n' "${files[@]}" | grep -vE "^$driver(-broker|-releases|/fixes)/")
+  mapfile -t group < <(printf '%s\n' "${files[@]}" | grep -vE "^($with_brokers|$old)/")
   path=$(classpath "$driver")
   javac_lint "$path" "${group[@]}"
 }

@@ -10,8 +10,8 @@ from typing import Any
 
 import yaml
 
-SCENARIOS = Path("conformance/drivers/kafka-broker/scenarios")
-FIXES = Path("conformance/drivers/kafka/fixes")
+SCENARIOS = Path("conformance/evidence/demos")
+FIXES = Path("conformance/evidence/patches")
 HISTORY = Path("fixtures/history.yaml")
 CORRECTED = Path(".ci/released/corrected.txt")
 

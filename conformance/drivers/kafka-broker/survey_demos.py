@@ -131,7 +131,7 @@ class Demos:
         jars = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
         classes = self.folder / release / "classes"
         classes.mkdir(parents=True, exist_ok=True)
-        sources = set(map(str, HERE.glob("scenarios/**/*.java")))
+        sources = set(map(str, ROOT.glob("conformance/evidence/demos/**/*.java")))
         javac = ["javac", "-J-XX:TieredStopAtLevel=1", "-proc:none", "-nowarn", "-cp", jars, "-d", str(classes)]
         while runs > FEW_RUNS:
             errors = subprocess.run([*javac, *sources], check=False, capture_output=True, text=True).stderr

@@ -2,6 +2,7 @@
 # Functions for the scripts of both Kafka drivers. docs/guide/test-a-kafka-build.md describes KAFKA_CLASSPATH.
 
 drivers=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+evidence=${drivers%/*}/evidence
 default_version=$("$drivers/newest-kafka")
 # The entries that go before the release's own jars, each followed by a colon.
 own_classes=
@@ -14,8 +15,8 @@ fail() {
 # Runs the replayer in the repository's root, where Cargo finds the workspace. Relative paths in its options start there.
 conformance() { (cd "$drivers/../.." && exec "$drivers/fencepost-conformance" "$@"); }
 
-# Reads the findings' data files. See fixes/catalogue.py for the queries.
-catalogue() { python3 -B "$drivers/kafka/fixes/catalogue.py" "$@"; }
+# Reads the findings' data files. See patches/catalogue.py for the queries.
+catalogue() { python3 -B "$evidence/patches/catalogue.py" "$@"; }
 
 # Java ignores an entry that does not exist. A typing error would then test the release instead of the user's build.
 add_entry() {
@@ -55,8 +56,8 @@ build() {
 is_current() {
   [[ -f $3 && $2 =~ ^[0-9.]+$ ]] || return 1
   # A local build of Kafka can also be published under a release's number.
-  [ -z "$(find "$drivers/$1/"{src,pom.xml} ~/.m2/repository/org/apache/kafka/*/"$2"/*"$2".jar \
-    -path "$drivers/$1/src/test" -prune -o -newer "$3" -print -quit 2>/dev/null)" ]
+  [ -z "$(find "$drivers/$1/"{src,pom.xml} "$evidence"/{histories,cluster-demos} \
+    ~/.m2/repository/org/apache/kafka/*/"$2"/*"$2".jar -path "$drivers/$1/src/test" -prune -o -newer "$3" -print -quit 2>/dev/null)" ]
 }
 
 class_driver_jar() { echo "$drivers/kafka/target-${version:?}/fencepost-kafka-driver.jar"; }

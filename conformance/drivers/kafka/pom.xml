@@ -111,7 +111,7 @@
       <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- For SyncHooks and strength/measure.py. -->
+    <!-- For SyncHooks and conformance/evidence/mutation. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
@@ -178,6 +178,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/main/java</root>
                 <root>${project.basedir}/${fetchers.sources}</root>
+                <root>${project.basedir}/../../evidence/histories</root>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -80,7 +80,7 @@ fn a_mutant_that_only_the_model_has_still_replays() {
 #[test]
 fn keeping_a_static_members_assignment_epochs_rejects_the_revived_commit() {
     let (bug, fixed) =
-        ("fencing/static/return-revives-a-stale-commit", "\"$CRATE/drivers/kafka/fixes/traces/static-return.yaml\"");
+        ("fencing/static/return-revives-a-stale-commit", "\"$CRATE/evidence/patches/traces/static-return.yaml\"");
     for (trace, rule, exit) in [(bug, "resets", 0), (bug, "keeps", 1), (fixed, "resets", 1), (fixed, "keeps", 0)] {
         let replay =
             format!("fencepost-conformance replay {trace} --variant kafka-4.4:rule.static_leave={rule}-epochs");

@@ -9,7 +9,7 @@
 //! 5. the release's default.
 //!
 //! A tool shows a topic as one broker sees it, so an inherited value need not be that of the other brokers or of the
-//! controller. `conformance/drivers/kafka-broker/scenarios/checks/Precedence.java` confirms all this on a running cluster.
+//! controller. `conformance/evidence/demos/checks/Precedence.java` confirms all this on a running cluster.
 //!
 //! A node without a file is taken to have a file like the others.
 

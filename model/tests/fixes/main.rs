@@ -1,7 +1,7 @@
 //! Looks for the costs of our proposed rules, by comparing each with the latest release on the same events. The bounds are
 //! small, so this cannot show that a rule is harmless.
 //!
-//! `conformance/drivers/kafka/fixes/README.md` describes the method. `--nocapture` shows where each fix had an effect.
+//! `conformance/evidence/patches/README.md` describes the method. `--nocapture` shows where each fix had an effect.
 
 mod bounds;
 mod harmful;

@@ -1,4 +1,4 @@
-//! Plays the same events with and without a fix, and finds where the fix is worse (`conformance/drivers/kafka/fixes/README.md`).
+//! Plays the same events with and without a fix, and finds where the fix is worse (`conformance/evidence/patches/README.md`).
 //!
 //! A fix changes which messages exist, so the two sides cannot take the same steps. They share only the *events*: faults,
 //! restarts and requests. Between two events, each side takes its own steps in every order. The fix does harm if it can

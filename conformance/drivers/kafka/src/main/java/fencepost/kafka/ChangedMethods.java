@@ -19,7 +19,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Lists the methods whose compiled code differs between two releases, in the classes of {@code strength/methods.txt}.
+ * Lists the methods whose compiled code differs between two releases, in the classes of {@code evidence/mutation/methods.txt}.
  *
  * <p>A method includes its overloads and lambdas. {@link Instructions} says which differences count.
  */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A class of Kafka with the methods that {@code strength/methods.txt} selects in it. */
+/** A class of Kafka with the methods that {@code evidence/mutation/methods.txt} selects in it. */
 record MeasuredClass(String protocol, String name, List<String> selectors) {
     private static final Set<String> BOILERPLATE = Set.of("<init>", "<clinit>", "toString", "equals", "hashCode");
 

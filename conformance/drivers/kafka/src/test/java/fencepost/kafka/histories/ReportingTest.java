@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shrinking and attribution. {@code strength/plant.py} tests the checks themselves. */
+/** Shrinking and attribution. {@code evidence/mutation/plant.py} tests the checks themselves. */
 final class ReportingTest {
     @TempDir
     Path folder;

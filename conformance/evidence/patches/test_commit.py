@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from apply import HERE, changes, data_of, findings_by_fix, headers, select, with_needs
+from apply import DRIVER, changes, data_of, findings_by_fix, headers, select, with_needs
 from catalogue import findings
 from commit import commit, gradle_command
 from unit_tests import added_methods
@@ -43,7 +43,7 @@ class CommitTest(unittest.TestCase):
         return result.stdout
 
     def fix(self, *arguments, **variables):
-        command = [HERE.parent / "fix", *arguments]
+        command = [DRIVER / "fix", *arguments]
         environment = ANONYMOUS | variables
         return subprocess.run(
             command, cwd=self.checkout, env=environment, capture_output=True, encoding="utf-8", check=False

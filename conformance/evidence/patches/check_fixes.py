@@ -18,6 +18,7 @@ from pathlib import Path
 import yaml
 from apply import (
     BUILD,
+    DRIVER,
     HERE,
     KAFKA_VERSION,
     FixError,
@@ -34,7 +35,6 @@ from catalogue import findings
 from mixed import beside_stock_nodes
 from unit_tests import added_tests, fails_on_the_release, kafkas_tests
 
-DRIVER = HERE.parent
 ROOT = DRIVER.parents[2]
 TARGET = "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 fencepost.kafka.Main"
 MODEL = ["cargo", "run", "--quiet", "--release", "-p", "fencepost-model", "--"]

@@ -19,7 +19,7 @@ import yaml
 from measure import part, survivor_classes
 from mutated_kafka import BUILD, HERE, REPLAYER, WORK, build
 
-sys.path.append(str(HERE.parents[2] / "brokers"))
+sys.path.append(str(HERE.parents[1] / "brokers"))
 import with_broker
 
 RESULTS = HERE / "by-address.json"

@@ -17,7 +17,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-FOLDER = Path(__file__).resolve().parents[4] / "model/core/findings"
+FOLDER = Path(__file__).resolve().parents[3] / "model/core/findings"
 
 
 @functools.cache

@@ -35,7 +35,8 @@ from catalogue import findings
 # The newest release whose sources jars we could resolve.
 KAFKA_VERSION = "4.3.1"
 HERE = Path(__file__).resolve().parent
-BUILD = HERE.parent / f"target-{KAFKA_VERSION}"
+DRIVER = HERE.parents[1] / "drivers/kafka"
+BUILD = DRIVER / f"target-{KAFKA_VERSION}"
 JVM = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g"]
 # The commands that describe a whole script.
 HEADERS = ("subject", "include", "mixed", "scenario")

@@ -11,7 +11,8 @@ import zipfile
 from dataclasses import dataclass
 from pathlib import Path
 
-DRIVER = Path(__file__).resolve().parents[1]
+HERE = Path(__file__).resolve().parent
+DRIVER = HERE.parents[1] / "drivers/kafka"
 VERSION = "4.3.1"
 ARTIFACT = "kafka-group-coordinator"
 # The rarest bug must appear within the last of these runs. Most appear in the first.
@@ -42,7 +43,7 @@ class Bug:
 
 
 def read_bugs() -> list[Bug]:
-    lines = (DRIVER / "strength/planted.txt").read_text(encoding="utf-8").splitlines()
+    lines = (HERE / "planted.txt").read_text(encoding="utf-8").splitlines()
     rows = (line.split(maxsplit=3) for line in lines if line and not line.startswith("#"))
     return [Bug(file, int(line), change, effect) for file, line, change, effect in rows]
 

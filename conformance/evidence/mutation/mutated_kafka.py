@@ -15,9 +15,10 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
-BUILD = HERE.parent / "target-4.4.0"
+MODULE = HERE.parents[1] / "drivers/kafka"
+BUILD = MODULE / "target-4.4.0"
 WORK = BUILD / "strength"
-REPLAYER = str(HERE.parents[1] / "fencepost-conformance")
+REPLAYER = str(MODULE.parent / "fencepost-conformance")
 JAVA = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g"]
 CLASS_PATH = f"{BUILD}/test-classes:{BUILD}/fencepost-kafka-driver.jar"
 DRIVER = [*JAVA, "-cp", f"{WORK}/mutated:{CLASS_PATH}", "fencepost.kafka.MutantDriver"]
@@ -57,10 +58,10 @@ def exclusively() -> Iterator[None]:
 @exclusively()
 def build(methods: Path) -> dict[str, str]:
     """Returns each mutant with its protocols. The list in WORK also has the names that precede it in the code."""
-    listing = WORK / f"mutants-{digest([methods, *(HERE.parent / 'src').rglob('*.java')])}.txt"
+    listing = WORK / f"mutants-{digest([methods, *(MODULE / 'src').rglob('*.java')])}.txt"
     if not listing.exists():
         shutil.rmtree(WORK, ignore_errors=True)
-        maven = ["mvn", "-q", "-B", "-f", str(HERE.parent), "-Dkafka.version=4.4.0"]
+        maven = ["mvn", "-q", "-B", "-f", str(MODULE), "-Dkafka.version=4.4.0"]
         subprocess.run([*maven, "package", "-DskipTests"], check=True)
         mutator = [*JAVA, "-cp", CLASS_PATH, "fencepost.kafka.Mutator", str(methods), str(WORK / "mutated")]
         listing.write_bytes(subprocess.check_output(mutator))
@@ -80,7 +81,7 @@ def replay(target: list[str], *arguments: str) -> dict[str, Any]:
 @exclusively()
 def record(protocol: str, folder: Path | None) -> list[Recording]:
     """Returns the built-in traces of a protocol, or those in a folder. A later run reuses the recording."""
-    files = list((folder or HERE.parents[3] / "fixtures").glob(f"**/{protocol}/**/*.yaml"))
+    files = list((folder or HERE.parents[2] / "fixtures").glob(f"**/{protocol}/**/*.yaml"))
     if not files:
         return []
     lines = WORK / f"{protocol}-{digest(files)}.jsonl"
