@@ -34,7 +34,7 @@ def violates(program: str, configuration: str, property_id: str) -> bool:
 
 def rejected(program: str, model: str) -> Iterator[Change]:
     """A mutant stays in its own variant. Rules are applied to Kafka 4.4."""
-    table = read("model/designs.yaml")
+    table = read("model/data/designs.yaml")
     for kip, name in ((kip, name) for kip, entry in table["kips"].items() for name in entry.get("rejected", [])):
         proposal = table["proposals"][name]
         protocol, design, bounds = proposal["configuration"].split("/")
@@ -60,7 +60,7 @@ def ours(model: str) -> Iterator[Change]:
     listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
     costs = dict(re.findall(rf"^(?:harmful|released) {model}/\S+ (\S+) (.*)", listed, re.MULTILINE))
     fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
-    with_limits = {limit.get("with") for limit in read(f"model/causes/{model}.yaml")["limits"]}
+    with_limits = {limit.get("with") for limit in read(f"model/data/causes/{model}.yaml")["limits"]}
     for rule in dict.fromkeys([*fixes, *costs]):
         yield Change(rule, Design(model, KAFKA, (rule,)), costs.get(rule), fixes.get(rule), rule in with_limits)
 

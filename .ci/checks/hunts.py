@@ -12,7 +12,7 @@ from functools import partial
 import designs
 from designs import KAFKA, Design, read, report
 
-RESULTS = "model/results/hunts.yaml"
+RESULTS = "model/data/results/hunts.yaml"
 MUTANT_EFFORT, FINDINGS_EFFORT = 3, 10
 # Any change to a model changes the random draws, and so can lose a bug that few walks reach.
 FURTHER_MISSES = 2
@@ -26,7 +26,7 @@ def events(program: str, model: str, configuration: str) -> tuple[str, ...]:
     names = (f"{configuration}:walks=1,0,1", f"{model}/fixed/general")
     own, least = (designs.question(program, name)["set"] for name in names)
     # YAML 1.1 reads the key `off` as false.
-    keys = [key for key in read(f"model/hunt/{model}.yaml").get(False, {}) if own[key] != least[key]]
+    keys = [key for key in read(f"model/data/hunt/{model}.yaml").get(False, {}) if own[key] != least[key]]
     return tuple(f"--set={key}={','.join(own[key]) if isinstance(own[key], list) else own[key]}" for key in keys)
 
 

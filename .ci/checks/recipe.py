@@ -17,7 +17,7 @@ import designs
 import yaml
 from designs import FIXED, KAFKA, ROOT, Design, read, report
 
-RESULTS = "model/results/recipe.yaml"
+RESULTS = "model/data/results/recipe.yaml"
 GUIDE = (ROOT / "docs/guide/ci.md").read_text()
 HISTORY, RULES, MUTANTS, HARMLESS = "history", "rules", "mutants", "harmless"
 LEAST_MUTANT_SHARE = 0.95
@@ -80,10 +80,10 @@ def rules_of(program: str, model: str, variant: str) -> dict[str, str]:
 
 def changes(program: str, model: str) -> Iterator[Change]:
     kafka, fixed = rules_of(program, model, KAFKA), rules_of(program, model, FIXED)
-    mutants, limits = designs.mutants(model), read(f"model/causes/{model}.yaml")["limits"]
+    mutants, limits = designs.mutants(model), read(f"model/data/causes/{model}.yaml")["limits"]
     fixes = {"=".join(finding["rule"]) for finding in designs.findings(model).values() if "rule" in finding}
     fixes |= {limit["fix"] for limit in limits if "fix" in limit}
-    rejected = {path["about"] for path in read(f"model/hunt/paths/{model}.yaml") if "=" in path["about"]}
+    rejected = {path["about"] for path in read(f"model/data/hunt/paths/{model}.yaml") if "=" in path["about"]}
 
     for mutant, variants in mutants.items():
         is_in_fixed = any(rules_of(program, model, variant) == fixed for variant in variants)

@@ -1,10 +1,10 @@
-"""Compares the rows of a table in model/results with a run. A row is a question, a colon and its result."""
+"""Compares the rows of a table in model/data/results with a run. A row is a question, a colon and its result."""
 
 import argparse
 import re
 from pathlib import Path
 
-FOLDER = Path(__file__).resolve().parents[2] / "model/results"
+FOLDER = Path(__file__).resolve().parents[2] / "model/data/results"
 
 
 def part(text: str) -> slice:

@@ -1,7 +1,7 @@
 """Checks that a release means the same in the checker, in its traces and in the replayer.
 
 bugs    A bug's trace passes on the release that it came from, also with a fix that this release has, and fails with its
-        own fix. So does a counterexample that the checker finds in the whole release. `model/untraced.txt` lists the
+        own fix. So does a counterexample that the checker finds in the whole release. `model/data/untraced.txt` lists the
         bugs that no trace can show. The trace of a withdrawn mutant passes as it is written, and fails on a release
         with that ticket.
 paths   A random path of a release passes as it is written, and under the name of that release.
@@ -28,7 +28,7 @@ from designs import is_withdrawn
 from models import model_names
 
 HISTORY = yaml.safe_load(Path("fixtures/history.yaml").read_text())
-UNTRACED = {line.split()[0] for line in Path("model/untraced.txt").read_text().splitlines()}
+UNTRACED = {line.split()[0] for line in Path("model/data/untraced.txt").read_text().splitlines()}
 SCHEMAS = {one["title"]: one["properties"] for one in json.loads(Path("model/config.schema.json").read_text())["anyOf"]}
 
 

@@ -1,7 +1,7 @@
 """Follows every bug in Kafka's history and every finding from its name to a replay, as a user would.
 
 For a modelled bug, the name must show the violation, the fix must remove it and visibly change the blamed step, and the
-exported trace must pass on the reference with the bug and fail with the fix. `model/untraced.txt` lists the exceptions.
+exported trace must pass on the reference with the bug and fail with the fix. `model/data/untraced.txt` lists the exceptions.
 `export NAME` must keep the law in `exported.py`. The script also checks the files in `conformance/bugs`, from which
 `replay NAME` takes a bug's traces.
 """
@@ -23,7 +23,7 @@ from designs import is_withdrawn
 INDEX = Path("conformance/bugs/index.json")
 LIMITS = Path("conformance/bugs/limits.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
-UNTRACED = Path("model/untraced.txt")
+UNTRACED = Path("model/data/untraced.txt")
 # A name can select hundreds of traces, so without --search only these bugs are exported and replayed by name.
 SAMPLE = slice(1, None, 6)
 # That rule checks each deletion by size again, so with it a bug that only miscounts the size changes no response.

@@ -1,4 +1,4 @@
-"""Checks model/starters.yaml: the bugs of Kafka's history that each starter question misses, as its header says.
+"""Checks model/data/starters.yaml: the bugs of Kafka's history that each starter question misses, as its header says.
 
 Each bug is planted in Kafka 4.4 alone, because an old release would also fail for its other bugs.
 """
@@ -13,7 +13,7 @@ from typing import Any
 import designs
 from designs import KAFKA, read, report
 
-TABLE = "model/starters.yaml"
+TABLE = "model/data/starters.yaml"
 
 
 def is_missed(program: str, bounds: str, bug: Any) -> bool:

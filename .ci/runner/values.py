@@ -44,7 +44,7 @@ def scenario_of(demo: str) -> Path:
 def demos(latest: bool) -> Iterator[Value]:
     """One value per demo and release. A test of the checker requires a recorded result for each."""
     runs: dict[tuple[str, str], list[str]] = {}
-    for name, by_release in read("model/results/demos.json").items():
+    for name, by_release in read("model/data/results/demos.json").items():
         # A bug that Kafka has fixed has no data file, and is recorded under the name of its demo.
         keys = findings().get(name, {"demo": name})
         for release in by_release:
@@ -75,7 +75,7 @@ def property_tests() -> Iterator[Value]:
 
 
 LISTS: dict[str, Callable[[], Iterator[Value]]] = {
-    "models": lambda: (Value(file.stem) for file in sorted(Path("model/causes").glob("*.yaml"))),
+    "models": lambda: (Value(file.stem) for file in sorted(Path("model/data/causes").glob("*.yaml"))),
     # The script starts no ZooKeeper, which Kafka 2 needs.
     "replayed_releases": lambda: (Value(one) for one in read(HISTORY)["replayed"] if not one.startswith("2.")),
     "older_releases": lambda: map(Value, re.findall(r"(?m)^\[(\w+)\]$", CORRECTED.read_text(encoding="utf-8"))[:-1]),
@@ -84,6 +84,6 @@ LISTS: dict[str, Callable[[], Iterator[Value]]] = {
     "other_scenarios": other_scenarios,
     "findings_on_classes": findings_on_classes,
     "patches": lambda: map(Value, sorted({file.name.split(".")[0] for file in FIXES.glob("*.edits")})),
-    "group_members": lambda: map(Value, read("model/results/rebalances.json")),
+    "group_members": lambda: map(Value, read("model/data/results/rebalances.json")),
     "property_tests": property_tests,
 }

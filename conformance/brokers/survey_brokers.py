@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run `replay --bootstrap` on several brokers, confirm their failures with librdkafka, and generate a page.
 
-The page is docs/findings/brokers.md. The results are kept in model/results, so a run of some brokers keeps those of
+The page is docs/findings/brokers.md. The results are kept in model/data/results, so a run of some brokers keeps those of
 the others.
 """
 
@@ -16,7 +16,7 @@ from typing import Any
 
 from with_broker import CLIENTS, HERE, StartError, call, exit_on_signals, running
 
-RESULTS = HERE.parents[1] / "model/results/brokers.json"
+RESULTS = HERE.parents[1] / "model/data/results/brokers.json"
 PAGE = HERE.parents[1] / "docs/findings/brokers.md"
 # The checks must hold on this broker, or they prove nothing about the others.
 CONTROL = "kafka-4.4.0"

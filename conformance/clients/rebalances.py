@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run the member programs against `serve --group`, and generate the page docs/findings/rebalances.md from the results.
 
-The results are kept in model/results, so a run of some programs or scenarios keeps the others. Every failure needs
+The results are kept in model/data/results, so a run of some programs or scenarios keeps the others. Every failure needs
 an entry in rebalance_causes.py. The page names the programs that have no results. `--check` plays those only if named.
 """
 
@@ -17,7 +17,7 @@ from typing import Any
 from rebalance_causes import CAUSES, Cause, Kind
 from survey import CLIENTS, DRIVERS, HERE, executable, pinned
 
-RESULTS = HERE.parents[1] / "model/results/rebalances.json"
+RESULTS = HERE.parents[1] / "model/data/results/rebalances.json"
 PAGE = HERE.parents[1] / "docs/findings/rebalances.md"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
 PROGRAMS = [

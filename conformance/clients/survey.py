@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run the example consumers against `serve`, and generate the page docs/findings/clients.md from the results.
 
-The results are kept in model/results, so a run of some clients keeps those of the others.
+The results are kept in model/data/results, so a run of some clients keeps those of the others.
 """
 
 import argparse
@@ -15,7 +15,7 @@ from string import Template
 
 HERE = Path(__file__).resolve().parent
 DRIVERS = HERE.parent / "drivers"
-RESULTS = HERE.parents[1] / "model/results/clients.json"
+RESULTS = HERE.parents[1] / "model/data/results/clients.json"
 PAGE = HERE.parents[1] / "docs/findings/clients.md"
 
 # Each client's package, and the file that pins its version.

@@ -1,5 +1,5 @@
-//! The results that `conformance/drivers/kafka-broker/survey_demos.py` has recorded in `model/results/demos.json`,
-//! and `conformance/drivers/kafka-releases/kips.py` in `model/results/releases.json`.
+//! The results that `conformance/drivers/kafka-broker/survey_demos.py` has recorded in `model/data/results/demos.json`,
+//! and `conformance/drivers/kafka-releases/kips.py` in `model/data/results/releases.json`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -38,8 +38,9 @@ pub(crate) enum Outcome {
 
 /// The runs of a finding's demo, from the oldest release to the newest.
 pub(crate) fn runs(name: &str) -> impl Iterator<Item = (KafkaRelease, &'static Run)> + use<> {
-    static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> =
-        LazyLock::new(|| serde_json::from_str(include_str!("../results/demos.json")).expect("the results are valid"));
+    static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> = LazyLock::new(|| {
+        serde_json::from_str(include_str!("../data/results/demos.json")).expect("the results are valid")
+    });
     RUNS.get(name).into_iter().flatten().map(|(release, run)| (*release, run))
 }
 
@@ -55,7 +56,7 @@ pub(crate) fn runs_of_fixed(bug: &Bug) -> Vec<(String, Outcome)> {
         bug: Outcome,
     }
     static RECORDED: LazyLock<BTreeMap<String, Recorded>> = LazyLock::new(|| {
-        serde_json::from_str(include_str!("../results/releases.json")).expect("the results are valid")
+        serde_json::from_str(include_str!("../data/results/releases.json")).expect("the results are valid")
     });
     let steps = RECORDED.get(&bug.id).into_iter().flat_map(|recorded| &recorded.runs);
     let demos = bug.demo.iter().flat_map(|demo| runs(demo)).map(|(ran, run)| (ran.to_string(), run.bug));

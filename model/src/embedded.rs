@@ -55,7 +55,7 @@ macro_rules! files {
         Files {
             protocol: $name,
             matrix: include_str!(concat!("../matrix/", $name, ".yaml")),
-            goals: include_str!(concat!("../goals/", $name, ".yaml")),
+            goals: include_str!(concat!("../data/goals/", $name, ".yaml")),
         }
     };
 }
@@ -67,9 +67,9 @@ macro_rules! model {
     ) => {
         Model {
             files: files!($name),
-            plan: include_str!(concat!("../hunt/", $name, ".yaml")),
-            paths: include_str!(concat!("../hunt/paths/", $name, ".yaml")),
-            limits: include_str!(concat!("../causes/", $name, ".yaml")),
+            plan: include_str!(concat!("../data/hunt/", $name, ".yaml")),
+            paths: include_str!(concat!("../data/hunt/paths/", $name, ".yaml")),
+            limits: include_str!(concat!("../data/causes/", $name, ".yaml")),
             summary: $summary,
             subject: $subject,
             off_if: &$off_if,
@@ -182,7 +182,7 @@ pub(crate) static MODELS: &[Model] = &[
 /// The ports of the public TLA+ modules. They have no plan, known limits or findings.
 static PORTS: &[Files] = &[files!("tla-parity"), files!("tla-parity-async-isr")];
 
-/// An entry of a file in `model/hunt/paths`.
+/// An entry of a file in `model/data/hunt/paths`.
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Record {

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run each finding's demo on the newest patch of each Kafka line, and record what it shows in model/results/demos.json.
+"""Run each finding's demo on the newest patch of each Kafka line, and record what it shows in model/data/results/demos.json.
 
 It runs only what that file lacks, so it can resume; `.ci/run demos` checks the recorded results.
 A release that lacks a finding's feature is skipped.
@@ -24,7 +24,7 @@ import yaml
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-RESULTS = ROOT / "model/results/demos.json"
+RESULTS = ROOT / "model/data/results/demos.json"
 RELEASES = yaml.safe_load((ROOT / "fixtures/history.yaml").read_text(encoding="utf-8"))["surveyed"]
 # A run without the bug may have missed a race or a time limit, so it is repeated.
 ATTEMPTS = 2

@@ -21,7 +21,7 @@ import yaml
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-RESULTS = ROOT / "model/results/releases.json"
+RESULTS = ROOT / "model/data/results/releases.json"
 JVM_FLAGS = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
 LIMIT_SECONDS = 300
 # The table's rows for the model's actors. Any other actor with records is a broker.

@@ -1,5 +1,5 @@
 //! The claims that a setting prevents a bug, or fails to. A claim counts only on the lines where a run has checked it: the
-//! bug's demo (`model/results/demos.json`), or a search of the bug's own configuration (`model/results/claims.json`, from `crate::record`).
+//! bug's demo (`model/data/results/demos.json`), or a search of the bug's own configuration (`model/data/results/claims.json`, from `crate::record`).
 //! The exception is a setting that keeps Kafka from starting a feature which the bug needs. No run can check that claim,
 //! because Kafka refuses its first request.
 
@@ -28,7 +28,7 @@ pub(crate) type Searched = BTreeMap<String, BTreeMap<String, String>>;
 
 fn searched() -> &'static Searched {
     static SEARCHED: LazyLock<Searched> = LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../results/claims.json")).expect("the results are valid")
+        serde_json::from_str(include_str!("../../data/results/claims.json")).expect("the results are valid")
     });
     &SEARCHED
 }

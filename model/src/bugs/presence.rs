@@ -184,7 +184,7 @@ type Shown = BTreeMap<String, Vec<KafkaRelease>>;
 /// True if the model of the release has the finding or the known limit, as `crate::record` has found.
 pub(crate) fn model_shows(name: &str, release: KafkaRelease) -> bool {
     static SHOWN: LazyLock<Shown> = LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../results/presence.json")).expect("the results are valid")
+        serde_json::from_str(include_str!("../../data/results/presence.json")).expect("the results are valid")
     });
     SHOWN.get(name).is_some_and(|changes| changes.partition_point(|change| *change <= release) % 2 == 1)
 }

@@ -1,4 +1,4 @@
-//! The known violations that a model has without a finding of its own, from `model/causes`.
+//! The known violations that a model has without a finding of its own, from `model/data/causes`.
 
 use std::sync::LazyLock;
 
@@ -14,7 +14,7 @@ use super::trigger::{Steps, Trigger};
 use super::{Case, Repair};
 use crate::embedded::{MODELS, Model, Record, records};
 
-/// One protocol's file. `model/causes/README.md` describes the fields.
+/// One protocol's file. `model/data/causes/README.md` describes the fields.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[expect(clippy::struct_field_names, reason = "the fields are the keys of the file")]

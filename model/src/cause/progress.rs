@@ -9,7 +9,7 @@ use super::{Case, Lab, Repair, repaired};
 
 /// The limit of each search for a stall.
 const STATES: u64 = 20_000;
-/// The properties about progress that `model/causes` lists under another harm than `stall`, by the start of their ids.
+/// The properties about progress that `model/data/causes` lists under another harm than `stall`, by the start of their ids.
 const PROGRESS_IDS: [&str; 2] = ["L", "P7"];
 
 impl Lab<'_> {

@@ -43,7 +43,7 @@ pub(super) struct Arguments {
     /// Directory of the traces [default: fixtures/generated of the checkout that contains the working directory]
     #[arg(long, value_name = "DIR")]
     directory: Option<PathBuf>,
-    /// Directory that records which goals other traces cover [default: model/goals for the checkout's traces,
+    /// Directory that records which goals other traces cover [default: model/data/goals for the checkout's traces,
     /// otherwise hidden files in the trace directory]
     #[arg(long, value_name = "DIR")]
     goals: Option<PathBuf>,
@@ -65,7 +65,7 @@ impl Arguments {
             return Err(CliError::Usage("a bug's traces need a directory of their own; add --directory DIR"));
         }
         let default_goals = match root {
-            Some(root) if is_checkout => root.join("model/goals"),
+            Some(root) if is_checkout => root.join("model/data/goals"),
             _ => directory.clone(),
         };
         let options = export::Options {

@@ -1,4 +1,4 @@
-//! The paths on which a fix compares two offsets or epochs at its boundary (`model/hunt/paths/boundaries.yaml`).
+//! The paths on which a fix compares two offsets or epochs at its boundary (`model/data/hunt/paths/boundaries.yaml`).
 //!
 //! Such a path violates nothing in the right model, which may not even offer its last steps. So it names its steps in the
 //! explorer's words, and not by their indices.
@@ -26,7 +26,7 @@ pub(super) struct Boundary {
 
 impl Boundary {
     pub(super) fn all(protocol: &str) -> Vec<Self> {
-        let mut all: Vec<Self> = yaml::from_checked_str(include_str!("../../hunt/paths/boundaries.yaml"))
+        let mut all: Vec<Self> = yaml::from_checked_str(include_str!("../../data/hunt/paths/boundaries.yaml"))
             .expect("the built-in boundaries are valid");
         all.retain(|one| Name::of(&one.configuration).protocol == protocol);
         all
@@ -60,7 +60,7 @@ mod tests {
             let custom = registry.customize(&Question::parse(configuration).expect("a name")).expect("valid");
             let property = custom.subject.find_property(property).expect("a property");
             let path = boundary.path(&custom).filter(|path| path.steps() == steps.len());
-            let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/hunt/README.md"));
+            let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/data/hunt/README.md"));
             let model = &custom.subject;
             assert_eq!(model.follow(&model.script(&path), property), None, "{about}");
         }

@@ -1,4 +1,4 @@
-//! The bounds that a hunt varies. `model/hunt/README.md` describes the files.
+//! The bounds that a hunt varies. `model/data/hunt/README.md` describes the files.
 
 use fencepost_core::engine::effort::Prices;
 use fencepost_core::engine::keys::{About, text};

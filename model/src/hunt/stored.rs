@@ -1,5 +1,5 @@
 //! Replays the stored counterexamples under the user's rules and pins: those of the findings, and those in
-//! `model/hunt/paths`, which also has the paths at the boundaries of the fixes.
+//! `model/data/hunt/paths`, which also has the paths at the boundaries of the fixes.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};

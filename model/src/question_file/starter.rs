@@ -11,7 +11,7 @@ use fencepost_fixtures::yaml;
 use crate::embedded::{Model, Starter};
 
 /// For each `MODEL/BOUNDS`, the bugs of Kafka's history with which the question passes. `.ci/checks/starters.py` writes it.
-const MISSES: &str = include_str!("../../starters.yaml");
+const MISSES: &str = include_str!("../../data/starters.yaml");
 const MISSES_PER_LINE: usize = 6;
 
 /// No fenced broker returns in these bounds, so an unclean election has no candidate.

@@ -54,11 +54,13 @@ pub fn main(folder: &Path) -> ExitCode {
     for results in &arguments.results {
         match results {
             Results::Presence => {
-                problems.extend(save("results/presence.json", json(&presence::results(&registry))).err());
+                problems.extend(save("data/results/presence.json", json(&presence::results(&registry))).err());
             }
-            Results::Claims => problems.extend(save("results/claims.json", json(&claims::results(&registry))).err()),
+            Results::Claims => {
+                problems.extend(save("data/results/claims.json", json(&claims::results(&registry))).err());
+            }
             Results::Paths => {
-                for file in MODELS.iter().map(|model| format!("hunt/paths/{}.yaml", model.name())) {
+                for file in MODELS.iter().map(|model| format!("data/hunt/paths/{}.yaml", model.name())) {
                     match read(&file).and_then(|text| paths::completed(&text, &registry)) {
                         Ok((text, missing)) => problems.extend(missing.into_iter().chain(save(&file, text).err())),
                         Err(error) => problems.push(format!("{file}: {error}")),

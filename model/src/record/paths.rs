@@ -1,4 +1,4 @@
-//! Completes the stored counterexamples in `model/hunt/paths`.
+//! Completes the stored counterexamples in `model/data/hunt/paths`.
 
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::path::Indices;

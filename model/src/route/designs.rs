@@ -65,7 +65,7 @@ pub(crate) struct Design {
 
 pub(crate) fn designs() -> &'static Designs {
     static DESIGNS: LazyLock<Designs> = LazyLock::new(|| {
-        yaml::from_str(include_str!("../../designs.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
+        yaml::from_str(include_str!("../../data/designs.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });
     &DESIGNS
 }

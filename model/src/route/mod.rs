@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `named` | one bug's title, fix and runs |
 //! | `traced` | the run that its traces record |
-//! | `designs` | the overview and the KIPs' comparisons, from `model/designs.yaml` |
+//! | `designs` | the overview and the KIPs' comparisons, from `model/data/designs.yaml` |
 //! | `comparison` | the tables of a KIP or a bug |
 //! | `proposal` | the names of the designs that the KIPs discussed |
 //! | `nouns` | the words for the bounds |
@@ -146,7 +146,7 @@ pub(crate) fn design_in_words(custom: &Custom) -> String {
 
 /// Why no trace passes with the bug and fails with its fix, if a model has it.
 pub(crate) fn why_untraced(name: &str) -> Option<String> {
-    let mut lines = include_str!("../../untraced.txt").lines().filter_map(|line| line.split_once(' '));
+    let mut lines = include_str!("../../data/untraced.txt").lines().filter_map(|line| line.split_once(' '));
     lines
         .find(|(own, _)| *own == name)
         .map(|(_, why)| format!("No trace tells {name} from its fix, because {}", why.trim()))

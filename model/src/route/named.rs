@@ -1,6 +1,6 @@
 //! What the name of one bug selects. Every command reads this value, and none looks up a bug's run elsewhere.
 //!
-//! A finding has its runs in its data file, a known limit in `model/hunt/paths`, and a bug of Kafka's history in
+//! A finding has its runs in its data file, a known limit in `model/data/hunt/paths`, and a bug of Kafka's history in
 //! `fixtures/history.yaml`. The design of the last kind has only this one bug, so that no other bug takes part.
 
 use std::sync::Arc;

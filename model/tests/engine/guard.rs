@@ -88,7 +88,7 @@ fn a_follower_with_an_old_format_is_a_known_limit_even_if_the_records_have_epoch
 
 #[test]
 fn the_shortest_hunts_of_the_fixed_variants_pass_and_exercise_each_promise_of_the_kips() {
-    let designs: Value = yaml::from_str(include_str!("../../designs.yaml")).expect("it is valid");
+    let designs: Value = yaml::from_str(include_str!("../../data/designs.yaml")).expect("it is valid");
     let mut promises = BTreeMap::<_, Vec<_>>::new();
     for kip in designs["kips"].as_object().expect("a map").values() {
         for (name, row) in kip["promises"].as_object().expect("a map") {

@@ -30,7 +30,7 @@ fn all_names() -> BTreeSet<String> {
     let past = history().bugs.iter().filter(|bug| bug.shown_by.is_some() || !bug.example.is_empty());
     let mut names: BTreeSet<_> = past.map(|bug| bug.id.clone()).collect();
     names.extend(FINDINGS.iter().map(|finding| finding.name.to_owned()));
-    for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/hunt/paths")).expect("a folder") {
+    for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/data/hunt/paths")).expect("a folder") {
         let text = fs::read_to_string(file.expect("an entry").path()).expect("text");
         let limits = text.lines().filter_map(|line| line.strip_prefix("- about: limit-"));
         names.extend(limits.map(|rest| format!("limit-{rest}")));

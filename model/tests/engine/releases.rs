@@ -285,7 +285,7 @@ fn a_marker_that_a_key_supersedes_keeps_its_header_for_its_producer() {
 #[test]
 fn the_manual_counts_the_bugs_that_kafka_ran_and_names_the_withdrawn_ones() {
     let page = words(include_str!("../../../docs/reference/releases.md"));
-    let runs: serde_json::Value = serde_json::from_str(include_str!("../../results/releases.json")).expect("JSON");
+    let runs: serde_json::Value = serde_json::from_str(include_str!("../../data/results/releases.json")).expect("JSON");
     let all = history().bugs.len();
     let ran = history().bugs.iter().filter(|bug| bug.demo.is_some() || runs.get(&bug.id).is_some()).count();
     assert!(page.contains(&format!("{all} bugs, {ran} have")) && page.contains(&format!("The other {} ", all - ran)));
