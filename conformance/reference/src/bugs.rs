@@ -3,17 +3,17 @@
 use std::marker::PhantomData;
 
 /// An enum of mutants.
-pub trait Mutant: Copy {
+pub trait Numbered: Copy {
     /// Its position in the enum.
     fn number(self) -> u8;
 }
 
-/// Implements [`Mutant`] for an enum without fields.
+/// Implements [`Numbered`] for an enum without fields.
 macro_rules! impl_mutant {
     ($mutant:ty) => {
         const _: () = assert!(<$mutant as strum::VariantArray>::VARIANTS.len() <= u128::BITS as usize);
 
-        impl $crate::bugs::Mutant for $mutant {
+        impl $crate::bugs::Numbered for $mutant {
             fn number(self) -> u8 {
                 self as u8
             }
@@ -26,7 +26,7 @@ pub(crate) use impl_mutant;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Bugs<M>(u128, PhantomData<M>);
 
-impl<M: Mutant> Bugs<M> {
+impl<M: Numbered> Bugs<M> {
     /// The empty set.
     pub const NONE: Self = Self(0, PhantomData);
 
@@ -53,7 +53,7 @@ impl<M: Mutant> Bugs<M> {
     }
 }
 
-impl<M: Mutant> Default for Bugs<M> {
+impl<M: Numbered> Default for Bugs<M> {
     fn default() -> Self {
         Self::NONE
     }

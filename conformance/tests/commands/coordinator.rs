@@ -1,6 +1,6 @@
 //! The histories of `test` on coordinators, and the other verdicts on coordinators and on the KIPs of a `fuzz` run.
 
-use fencepost_reference::coordinator::Mutation;
+use fencepost_reference::coordinator::Mutant;
 use serde_json::json;
 
 use crate::reference_driver::{skipping_target, target};
@@ -176,7 +176,7 @@ fn a_check_that_is_off_by_one_is_not_the_bug_of_kip_1251() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
-    let blamed: Vec<_> = Mutation::ALL.iter().map(|it| it.name()).filter(|name| is_blamed_for_kip_1251(name)).collect();
+    let blamed: Vec<_> = Mutant::ALL.iter().map(|it| it.name()).filter(|name| is_blamed_for_kip_1251(name)).collect();
     // The first raises every assignment epoch with the member epoch, so its responses are those of the second.
     assert_eq!(blamed, ["kept-partition-renewed", "commit-refuses-older-epoch"]);
 }

@@ -4,7 +4,7 @@
 use fencepost_reference::coordinator::classic_group::{Completed, Join, Joined, Phase, Sync};
 use fencepost_reference::coordinator::records::ClassicProtocol;
 use fencepost_reference::coordinator::request::{CommitPartition, OffsetCommitRequest, TxnOffsetCommitRequest};
-use fencepost_reference::coordinator::{Epoch, ErrorCode, Mutation, Request, Rules};
+use fencepost_reference::coordinator::{Epoch, ErrorCode, Mutant, Request, Rules};
 
 use crate::group::{Group, g};
 
@@ -123,28 +123,28 @@ fn a_commit_restarts_the_session() {
     assert_eq!(group.classic_state(), (Phase::Empty, 2));
 }
 
-pub(crate) fn claim(mutation: Mutation) -> Option<fn(Rules) -> bool> {
-    Some(match mutation {
-        Mutation::ClassicMemberNotChecked => |rules| stable(rules).classic_commit("b", None, 1).is_err(),
-        Mutation::ClassicGenerationNotChecked => |rules| stable(rules).classic_commit("a", None, 0).is_err(),
-        Mutation::ClassicPartialChecks => |rules| stable(rules).classic_commit("a", Some("unknown"), 1).is_err(),
-        Mutation::ClassicAnonymousCommit => |rules| stable(rules).classic_commit("", None, -1).is_err(),
-        Mutation::ClassicInstanceNotChecked => |rules| {
+pub(crate) fn claim(mutant: Mutant) -> Option<fn(Rules) -> bool> {
+    Some(match mutant {
+        Mutant::ClassicMemberNotChecked => |rules| stable(rules).classic_commit("b", None, 1).is_err(),
+        Mutant::ClassicGenerationNotChecked => |rules| stable(rules).classic_commit("a", None, 0).is_err(),
+        Mutant::ClassicPartialChecks => |rules| stable(rules).classic_commit("a", Some("unknown"), 1).is_err(),
+        Mutant::ClassicAnonymousCommit => |rules| stable(rules).classic_commit("", None, -1).is_err(),
+        Mutant::ClassicInstanceNotChecked => |rules| {
             let mut group = Group::stable(rules, of_instance("a"));
             group.send_join(of_instance("b"));
             group.classic_commit("a", Some("i"), 1) == Err(ErrorCode::FencedInstanceId)
         },
-        Mutation::ClassicCommitWhileCompleting => |rules| {
+        Mutant::ClassicCommitWhileCompleting => |rules| {
             let mut group = Group::new(rules);
             group.send_join(first("a", &["range"]));
             group.classic_commit("a", None, 1) == Err(ErrorCode::RebalanceInProgress)
         },
-        Mutation::ClassicCommitRefusedWhilePreparing => |rules| {
+        Mutant::ClassicCommitRefusedWhilePreparing => |rules| {
             let mut group = stable(rules);
             group.send_join(first("b", &["range"]));
             group.classic_commit("a", None, 1).is_ok()
         },
-        Mutation::ClassicTransactionNotChecked => |rules| {
+        Mutant::ClassicTransactionNotChecked => |rules| {
             let request = TxnOffsetCommitRequest::new("g", 9, "b", 1, vec![CommitPartition::new("t", 0, 1)]);
             stable(rules).answer(&Request::TxnOffsetCommit(request)) == Err(ErrorCode::UnknownMemberId)
         },

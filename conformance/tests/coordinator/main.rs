@@ -4,7 +4,7 @@ mod classic_groups;
 mod durability;
 mod group;
 mod members;
-mod mutations;
+mod mutants;
 mod properties;
 mod records_kafka_bytes;
 mod records_properties;

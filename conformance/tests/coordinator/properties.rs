@@ -527,21 +527,21 @@ fn is_refuted(property: impl Fn(&[Step], &[bool]) -> Result<(), TestCaseError>) 
 
 #[test]
 fn the_properties_detect_mutants() {
-    use fencepost_reference::coordinator::Mutation;
-    let with = |mutation| Rules::assignment_epoch_owned().with(mutation);
-    for mutation in [Mutation::GrantedAtOnce, Mutation::RegrantForgetsOwner] {
-        assert!(is_refuted(|steps, _| run(&with(mutation), false, false, steps).map(|_| ())), "S1 misses {mutation}");
+    use fencepost_reference::coordinator::Mutant;
+    let with = |mutant| Rules::assignment_epoch_owned().with(mutant);
+    for mutant in [Mutant::GrantedAtOnce, Mutant::RegrantForgetsOwner] {
+        assert!(is_refuted(|steps, _| run(&with(mutant), false, false, steps).map(|_| ())), "S1 misses {mutant}");
     }
-    let bumps = with(Mutation::UnrevokedExitBumpsEpoch);
+    let bumps = with(Mutant::UnrevokedExitBumpsEpoch);
     assert!(is_refuted(|steps, _| run(&bumps, false, true, steps).map(|_| ())), "S5 misses the bump of KAFKA-19974");
-    for mutation in [Mutation::OversizedMetadataLeavesPending, Mutation::LoadIgnoresAssignmentEpochs] {
+    for mutant in [Mutant::OversizedMetadataLeavesPending, Mutant::LoadIgnoresAssignmentEpochs] {
         assert!(
-            is_refuted(|steps, _| replays_to_same_state(&with(mutation), false, false, steps)),
-            "the fold misses {mutation}"
+            is_refuted(|steps, _| replays_to_same_state(&with(mutant), false, false, steps)),
+            "the fold misses {mutant}"
         );
     }
-    for mutation in [Mutation::MarkerWins, Mutation::ReplayRefusesTakeover, Mutation::StaleInstanceMappingKept] {
-        let refuted = is_refuted(|steps, drops| survives_compaction(&with(mutation), false, steps, drops));
-        assert!(refuted, "C-REPLAY misses {mutation}");
+    for mutant in [Mutant::MarkerWins, Mutant::ReplayRefusesTakeover, Mutant::StaleInstanceMappingKept] {
+        let refuted = is_refuted(|steps, drops| survives_compaction(&with(mutant), false, steps, drops));
+        assert!(refuted, "C-REPLAY misses {mutant}");
     }
 }

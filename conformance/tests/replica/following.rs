@@ -1,5 +1,5 @@
 //! Tests how a follower handles responses (docs/protocols/replication.md 2.5 to 2.8 and 3.6). The functions that return
-//! `bool` are claims, which `slips.rs` runs with and without a mutant.
+//! `bool` are claims, which `mutants.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::epoch_cache::{EpochCache, EpochEnd, EpochEntry};

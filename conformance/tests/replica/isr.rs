@@ -1,5 +1,5 @@
 //! Tests of ISR changes at the leader and the controller (docs/protocols/replication.md 4.2 to 4.7). The functions that
-//! return `bool` are claims, which `slips.rs` runs with and without a mutant.
+//! return `bool` are claims, which `mutants.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::controller::{ControllerInput, ControllerSetup};
 use fencepost_reference::replica::effects::Input;
@@ -7,10 +7,10 @@ use fencepost_reference::replica::election::ElectionKind;
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::{AlteredPartition, Content, Message};
 use fencepost_reference::replica::metadata::{BrokerRecord, MetadataRecord};
+use fencepost_reference::replica::mutant::Mutant;
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, Node, PartitionEpoch};
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
-use fencepost_reference::replica::slip::Slip;
 
 use crate::cluster::{A, B, C, Cluster, epoch, oracle, record, record_at};
 use crate::leading::decide;
@@ -100,7 +100,7 @@ pub(crate) fn a_fenced_broker_is_not_proposed(rules: Rules) -> bool {
 /// In the releases with KAFKA-13916, fencing a follower raised the leader epoch, so no write waited for it.
 #[test]
 fn the_high_watermark_does_not_wait_for_a_fenced_follower_that_may_join() {
-    let mut cluster = Cluster::new(2, 1, oracle().with(Slip::FencedReplicaJoins));
+    let mut cluster = Cluster::new(2, 1, oracle().with(Mutant::FencedReplicaJoins));
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.settle(&[A, B]);

@@ -6,10 +6,10 @@ use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::election::ElectionKind;
 use fencepost_reference::replica::message::Content;
 use fencepost_reference::replica::metadata::MetadataRecord;
+use fencepost_reference::replica::mutant::Mutant;
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, Node};
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
-use fencepost_reference::replica::slip::Slip;
 
 use crate::cluster::{A, B, C, Cluster, oracle, record};
 
@@ -79,7 +79,7 @@ pub(crate) fn s11_a_diverging_fetch_does_not_raise_the_high_watermark(rules: Rul
 /// In Kafka 2.8.0, `Partition#readRecords` returns the fetch offset with a diverging epoch.
 #[test]
 fn a_counted_diverging_fetch_keeps_its_offset_inside_a_batch() {
-    let mut cluster = Cluster::new(2, 1, oracle().with(Slip::DivergingFetchCounted));
+    let mut cluster = Cluster::new(2, 1, oracle().with(Mutant::DivergingFetchCounted));
     cluster.lead(&[A, B], B, 1, &[A, B]);
     cluster.write(B, &["o0"]);
     cluster.replicate(B, &[A]);

@@ -1,8 +1,8 @@
 //! Runs random schedules, with power failures between any two file operations. The safety properties must hold after
 //! every step, and the replicas must converge after the last fault. The same schedules must detect some mutants.
 
+use fencepost_reference::replica::mutant::Mutant;
 use fencepost_reference::replica::rules::ReplicationRules;
-use fencepost_reference::replica::slip::Slip;
 use fencepost_reference::storage::memory_fs::Loss;
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -113,13 +113,14 @@ fn search(setting: &Setting<'_>, cases: usize) -> Option<(usize, String)> {
 }
 
 /// The mutants that random schedules detect. The others need a specific scenario.
-const FOUND_BY_CHANCE: &[Slip] = &[Slip::FollowsOnlyNewLeader, Slip::DivergingHighWatermarkUsed, Slip::EmptyEpochKept];
+const FOUND_BY_CHANCE: &[Mutant] =
+    &[Mutant::FollowsOnlyNewLeader, Mutant::DivergingHighWatermarkUsed, Mutant::EmptyEpochKept];
 
 #[test]
 #[ignore = "runs in the regression run"]
 fn random_schedules_detect_mutants() {
-    for slip in FOUND_BY_CHANCE {
-        assert!(search(&Setting::new(2, 1, oracle().with(*slip)), 600).is_some(), "{slip}");
+    for mutant in FOUND_BY_CHANCE {
+        assert!(search(&Setting::new(2, 1, oracle().with(*mutant)), 600).is_some(), "{mutant}");
     }
 }
 

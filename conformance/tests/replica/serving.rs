@@ -1,5 +1,5 @@
 //! Tests of a leader's responses (docs/protocols/replication.md 3). The functions that return `bool` are claims, which
-//! `slips.rs` runs with and without a mutant.
+//! `mutants.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::effects::{Answer, Effects, Input};
 use fencepost_reference::replica::epoch_cache::EpochEnd;

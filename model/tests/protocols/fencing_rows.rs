@@ -50,9 +50,9 @@ fn every_expected_violation_is_a_counterexample() {
     let mut missing = Vec::new();
     for row in &matrix.rows {
         let (rules, bounds) = parts(&row.configuration);
-        let slip = rules
+        let mutant = rules
             .split_once('+')
-            .and_then(|(_, slip)| Mutant::VARIANTS.iter().find(|mutant| mutant.to_string() == slip));
+            .and_then(|(_, name)| Mutant::VARIANTS.iter().find(|mutant| mutant.to_string() == name));
         let oracles = |property: &String| {
             matrix
                 .rows
@@ -60,8 +60,8 @@ fn every_expected_violation_is_a_counterexample() {
                 .any(|row| parts(&row.configuration) == (ORACLE, bounds) && row.fails.contains_key(property))
         };
         for property in row.fails.keys() {
-            let excused = slip.is_some_and(|slip| {
-                slip.untraced().is_some() || oracles(property) || is_shown_elsewhere(*slip, property)
+            let excused = mutant.is_some_and(|mutant| {
+                mutant.untraced().is_some() || oracles(property) || is_shown_elsewhere(*mutant, property)
             });
             if !excused && !shown(rules, property) {
                 missing.push(format!("{rules} {property}"));

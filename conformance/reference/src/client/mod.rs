@@ -15,7 +15,7 @@
 //! [`reader`] holds the client's state and handles its inputs, `positions` changes its position, and `requests` sends
 //! requests and applies responses. [`message`] defines those messages, and [`leader`] is the broker.
 //!
-//! The client has no clock, randomness or threads. [`rules`] holds the differences between variants, and [`slip`] lists
+//! The client has no clock, randomness or threads. [`rules`] holds the differences between variants, and [`mutant`] lists
 //! the mutants.
 
 pub mod fetching;
@@ -23,6 +23,7 @@ pub mod history;
 pub mod leader;
 pub mod message;
 pub mod metadata;
+pub mod mutant;
 pub mod names;
 mod positions;
 pub mod reader;
@@ -30,6 +31,5 @@ pub mod record;
 mod requests;
 pub mod reset;
 pub mod rules;
-pub mod slip;
 pub mod state;
 pub mod validation;

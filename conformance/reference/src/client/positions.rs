@@ -2,11 +2,11 @@
 //! (docs/protocols/consumers.md 2 and 5; Kafka's `SubscriptionState#seekUnvalidated`,
 //! `#maybeValidatePositionForCurrentLeader` and `#requestOffsetReset`).
 
+use super::mutant::Mutant;
 use super::names::{LeaderEpoch, Offset};
 use super::reader::{Client, Exception, Place, Returned};
 use super::reset::{ResetStrategy, by_policy};
 use super::rules::Detection;
-use super::slip::Slip;
 use super::state::{FetchState, LeaderAndEpoch, Position};
 use super::validation::{OnLeader, on_leader};
 
@@ -19,7 +19,7 @@ impl Client {
     /// Raises the last seen leader epoch to `epoch`. It is ignored with old brokers, whose metadata has no reliable
     /// epoch and so could never catch up with it.
     pub(super) fn raise_last_seen(&mut self, epoch: Option<LeaderEpoch>) {
-        let comparable = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
+        let comparable = !self.setup.old_brokers || self.has_mutant(Mutant::UnreliableEpochUsed);
         self.metadata.raise_last_seen(self.setup.rules, if comparable { epoch } else { None });
     }
 
@@ -32,7 +32,7 @@ impl Client {
         self.raise_last_seen(epoch);
         let leader = if self.setup.rules.classic_seek { known } else { self.metadata.current_leader() };
         // Mutant: `SeekNotValidated` fetches without validating.
-        let validates = !self.slips(Slip::SeekNotValidated);
+        let validates = !self.has_mutant(Mutant::SeekNotValidated);
         self.go_to(place.offset, epoch, leader, validates);
         if let Some(partition) = &mut self.partition {
             partition.nearest = nearest && partition.state == FetchState::AwaitValidation;
@@ -63,8 +63,8 @@ impl Client {
         let rules = self.setup.rules;
         let topic = self.metadata.topic();
         // Mutant: `OldBrokersAsked` and `OldBrokersAwait` start validation with a broker that cannot complete it.
-        let ignores_version =
-            self.setup.old_brokers && (self.slips(Slip::OldBrokersAsked) || self.slips(Slip::OldBrokersAwait));
+        let ignores_version = self.setup.old_brokers
+            && (self.has_mutant(Mutant::OldBrokersAsked) || self.has_mutant(Mutant::OldBrokersAwait));
         let Some(partition) = &mut self.partition else { return };
         let position = Position { offset, offset_epoch: epoch, leader, topic };
         let can_ask = position.can_be_validated() || ignores_version && epoch.is_some();
@@ -80,7 +80,7 @@ impl Client {
     /// Drops the position and waits for a `ListOffsets` response to supply a new one.
     pub(super) fn give_up_position(&mut self, strategy: ResetStrategy) {
         // Mutant: keeps a placeholder position with offset -1 (KAFKA-10123).
-        let keeps = self.slips(Slip::ResetKeepsPosition);
+        let keeps = self.has_mutant(Mutant::ResetKeepsPosition);
         let Some(partition) = &mut self.partition else { return };
         partition.state = FetchState::AwaitReset;
         partition.reset = Some(strategy);
@@ -97,7 +97,7 @@ impl Client {
         let epoch = if self.has_epochs() { place.epoch } else { None };
         self.raise_last_seen(epoch);
         // Mutant: `CommittedNotValidated` fetches without validating.
-        let validates = !self.slips(Slip::CommittedNotValidated);
+        let validates = !self.has_mutant(Mutant::CommittedNotValidated);
         self.go_to(place.offset, epoch, self.metadata.current_leader(), validates);
     }
 
@@ -158,9 +158,9 @@ impl Client {
             return;
         }
         // Kafka forgets the preferred replica only on the path that can validate (`SubscriptionState#maybeValidatePosition`).
-        let checks_version = !self.slips(Slip::OldBrokersAsked) && !self.slips(Slip::OldBrokersAwait);
+        let checks_version = !self.has_mutant(Mutant::OldBrokersAsked) && !self.has_mutant(Mutant::OldBrokersAwait);
         // Mutant: `PreferredReplicaKept` always keeps the one that the previous leader chose.
-        let keeps_preferred = !can_ask && checks_version || self.slips(Slip::PreferredReplicaKept);
+        let keeps_preferred = !can_ask && checks_version || self.has_mutant(Mutant::PreferredReplicaKept);
         let Some(partition) = &mut self.partition else { return };
         let Some(position) = &mut partition.position else { return };
         let next = match on_leader(rules, partition.state, Some(position), can_ask, leader) {

@@ -4,11 +4,11 @@
 use super::fetching::{Fetching, OnFetchReply, consume, on_fetch_reply};
 use super::history::{History, divergence};
 use super::message::{Answer, EpochQuestion, Fetch, Fetched, FoundOffset, OffsetQuestion, Question, ReadError, Reply};
+use super::mutant::Mutant;
 use super::names::{BrokerId, Correlation, LeaderEpoch, Offset};
 use super::reader::{Asked, Client, Exception, Place, Returned};
 use super::reset::{ResetStrategy, by_policy};
 use super::rules::ResetEpoch;
-use super::slip::Slip;
 use super::state::{FetchState, Position};
 use super::validation::{OnValidationReply, Validating, on_validation_reply};
 use crate::storage::epoch_cache::EpochEnd;
@@ -31,7 +31,7 @@ impl Client {
         let Some(position) = partition.position else { return };
         let about = partition.walk.unwrap_or(position);
         // Mutant: `OldBrokersAsked` sends a request version that the broker lacks (KAFKA-8422).
-        let can_ask = !self.setup.old_brokers || self.slips(Slip::OldBrokersAsked);
+        let can_ask = !self.setup.old_brokers || self.has_mutant(Mutant::OldBrokersAsked);
         let waits = partition.waits || !can_ask;
         if partition.state != FetchState::AwaitValidation || waits || self.is_of_another_topic(&position) {
             return;
@@ -60,7 +60,7 @@ impl Client {
         let fetches = |state| match state {
             FetchState::Fetching => true,
             // Mutant: `FetchesWhileValidating` fetches from an unvalidated position.
-            FetchState::AwaitValidation => self.slips(Slip::FetchesWhileValidating),
+            FetchState::AwaitValidation => self.has_mutant(Mutant::FetchesWhileValidating),
             FetchState::Initializing | FetchState::AwaitReset => false,
         };
         let Some(partition) = self.partition.as_ref().filter(|partition| fetches(partition.state)) else { return };
@@ -194,7 +194,7 @@ impl Client {
     fn hand_out(&mut self, fetched: Fetched) -> Option<Returned> {
         let (rules, read_committed) = (self.setup.rules, self.setup.read_committed);
         // Mutant: `RecordEpochDropped` leaves the position without an offset epoch.
-        let (has_epochs, keeps_epoch) = (self.has_epochs(), !self.slips(Slip::RecordEpochDropped));
+        let (has_epochs, keeps_epoch) = (self.has_epochs(), !self.has_mutant(Mutant::RecordEpochDropped));
         let partition = self.partition.as_mut()?;
         if fetched.preferred.is_some() {
             partition.preferred = fetched.preferred;
@@ -254,7 +254,7 @@ impl Client {
             OnValidationReply::Throw(divergent) => {
                 // The state stays `AwaitValidation`, so the exception recurs until the application seeks.
                 // Mutant: `TruncationToldOnce` resumes fetching.
-                if self.slips(Slip::TruncationToldOnce)
+                if self.has_mutant(Mutant::TruncationToldOnce)
                     && let Some(partition) = &mut self.partition
                 {
                     partition.state = FetchState::Fetching;
@@ -264,7 +264,7 @@ impl Client {
                 let position = partition.position.map_or(sent.offset, |position| position.offset);
                 let offset = match divergent {
                     // Mutant: reports the divergent offset as the position (KAFKA-10113).
-                    Some(end) if self.slips(Slip::DivergentOffsetAsPosition) => end.end_offset,
+                    Some(end) if self.has_mutant(Mutant::DivergentOffsetAsPosition) => end.end_offset,
                     _ => position,
                 };
                 return Some(Returned::Thrown(Exception::LogTruncation { offset, divergent }));
@@ -293,7 +293,7 @@ impl Client {
             Err(_) => self.wait(false),
             // The application has sought or requested another reset since the request.
             // Mutant: `LateOffsetUsed` applies the response anyway.
-            Ok(_) if !awaited && !self.slips(Slip::LateOffsetUsed) => {}
+            Ok(_) if !awaited && !self.has_mutant(Mutant::LateOffsetUsed) => {}
             Ok(found) => {
                 let leader = self.metadata.current_leader();
                 let epoch = if self.has_epochs() { found.epoch } else { None };

@@ -13,7 +13,7 @@ use crate::coordinator::group::Member;
 use crate::coordinator::heartbeat::{before_downgrade, session_timeout_ms, steady};
 use crate::coordinator::leave;
 use crate::coordinator::membership::check_size;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, InstanceId, MemberId, TopicPartition};
 use crate::coordinator::reconciliation::MemberState;
 use crate::coordinator::records::{ClassicMemberMetadata, ConsumerGroupMemberMetadataValue};
@@ -101,7 +101,7 @@ pub(crate) fn sync(
     let current = member.current_or_joining();
     let is_behind = draft.group().assignment_epoch() > current.member_epoch && current.state != MemberState::Unrevoked;
     // Mutant: `ClassicMemberNotRebalanced` returns the outdated assignment.
-    if is_behind && !context.rules.slips(Mutation::ClassicMemberNotRebalanced) {
+    if is_behind && !context.rules.has_mutant(Mutant::ClassicMemberNotRebalanced) {
         let delay_ms = i64::from(member.metadata_or_default().rebalance_timeout_ms);
         draft.timers.push(await_join(&request.member_id, delay_ms));
         return Err(ErrorCode::RebalanceInProgress);
@@ -215,7 +215,7 @@ fn classic_member<'a>(
         .filter(|member| member.protocol() == Protocol::Classic)
         .ok_or(ErrorCode::UnknownMemberId)?;
     // Mutant: `GenerationNotChecked` accepts any generation.
-    if member.member_epoch() != generation && !context.rules.slips(Mutation::GenerationNotChecked) {
+    if member.member_epoch() != generation && !context.rules.has_mutant(Mutant::GenerationNotChecked) {
         return Err(ErrorCode::IllegalGeneration);
     }
     Ok(member)

@@ -10,7 +10,7 @@ use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::heartbeat::session_timeout_ms;
 use crate::coordinator::log::{Entry, Log};
 use crate::coordinator::machine::{Activity, Coordinator, Output, Reply, Survives, Ticket, Waiting};
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::reconciliation::MemberState;
 use crate::coordinator::records::{Record, RecordError, RecordFormat};
 use crate::coordinator::replay_error::ReplayError;
@@ -58,7 +58,7 @@ impl Coordinator {
         let waits = self.log.high_watermark() < self.log.end_offset();
         // Mutant: acknowledges a commit that a failover can still lose.
         let early =
-            self.rules.slips(Mutation::AnsweredAboveTheHighWatermark) && matches!(response, Response::Commit(_));
+            self.rules.has_mutant(Mutant::AnsweredAboveTheHighWatermark) && matches!(response, Response::Commit(_));
         let reply = if waits && !early {
             let ticket = Ticket(self.next_ticket);
             self.next_ticket += 1;
@@ -106,7 +106,7 @@ impl Coordinator {
         // This broker no longer leads the partition. The new leader may have replaced its records, so a higher high
         // watermark does not show that they were replicated.
         // Mutant: `HighWatermarkAfterLeadership` acknowledges them anyway (KAFKA-20634).
-        if self.activity == Activity::Resigned && !self.rules.slips(Mutation::HighWatermarkAfterLeadership) {
+        if self.activity == Activity::Resigned && !self.rules.has_mutant(Mutant::HighWatermarkAfterLeadership) {
             return self.fail_waiting();
         }
         let to = match through {
@@ -166,7 +166,7 @@ impl Coordinator {
     pub fn fail_over(&mut self, rules: Rules, survives: Survives) -> Result<Vec<(Ticket, Answer)>, LoadError> {
         let mut log = self.log.clone();
         if survives == Survives::HighWatermark {
-            if self.rules.slips(Mutation::HighWatermarkIgnored) {
+            if self.rules.has_mutant(Mutant::HighWatermarkIgnored) {
                 // Mutant: loses the offset commits below the high watermark.
                 let is_commit =
                     |entry: &Entry| matches!(entry, Entry::Record { record: Record::OffsetCommit { .. }, .. });
@@ -192,7 +192,7 @@ impl Coordinator {
         let mut log = log.through_bytes(RecordFormat::WithAssignmentEpochs)?;
         log.advance_high_watermark(log.end_offset());
         let mut reader = self.rules.clone();
-        if self.rules.slips(Mutation::LoadIgnoresAssignmentEpochs) {
+        if self.rules.has_mutant(Mutant::LoadIgnoresAssignmentEpochs) {
             // Mutant: drops the stored assignment epochs.
             reader.record_format = RecordFormat::WithoutAssignmentEpochs;
         }
@@ -204,7 +204,7 @@ impl Coordinator {
         self.log = log;
         self.replicated = None;
         // Mutant: `TimersNotArmed` starts no timers, so a crashed member is never removed.
-        if !self.rules.slips(Mutation::TimersNotArmed) {
+        if !self.rules.has_mutant(Mutant::TimersNotArmed) {
             self.start_timers();
         }
         Ok(())

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, TopicPartition};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::rules::{EpochZero, Rules};
@@ -24,15 +24,15 @@ pub fn epoch_check(
 ) -> Result<(), ErrorCode> {
     let fenced = Err(ErrorCode::FencedMemberEpoch);
     // Mutant: `RejoinFenced` treats epoch 0 like any older epoch (KAFKA-19233).
-    let zero_rejoins = rules.epoch_zero == EpochZero::Rejoins && !rules.slips(Mutation::RejoinFenced);
+    let zero_rejoins = rules.epoch_zero == EpochZero::Rejoins && !rules.has_mutant(Mutant::RejoinFenced);
     if received == Epoch::JOIN && zero_rejoins {
         // A client rejoins with epoch 0 after it has dropped its partitions, or if its join response was lost.
         Ok(())
     } else if received > member.member_epoch {
         // The member has not reached this epoch according to our log, so the client's assignment is unknown.
         // Mutant: `NewerHeartbeatAccepted` accepts it.
-        if rules.slips(Mutation::NewerHeartbeatAccepted) { Ok(()) } else { fenced }
-    } else if received == member.member_epoch || rules.slips(Mutation::AnyOlderHeartbeat) {
+        if rules.has_mutant(Mutant::NewerHeartbeatAccepted) { Ok(()) } else { fenced }
+    } else if received == member.member_epoch || rules.has_mutant(Mutant::AnyOlderHeartbeat) {
         // The client is up to date.
         // Mutant: `AnyOlderHeartbeat` also accepts every older epoch.
         Ok(())
@@ -44,9 +44,9 @@ pub fn epoch_check(
         match owned {
             Some(owned) if owned.iter().all(|p| counts_as_assigned(rules, member, p)) => Ok(()),
             // Mutant: accepts a client that holds partitions that are no longer assigned to it.
-            Some(_) if rules.slips(Mutation::EpochCheckIgnoresOwned) => Ok(()),
+            Some(_) if rules.has_mutant(Mutant::EpochCheckIgnoresOwned) => Ok(()),
             // Mutant: accepts a client that does not report its partitions.
-            None if rules.slips(Mutation::EpochCheckAcceptsAbsentOwned) => Ok(()),
+            None if rules.has_mutant(Mutant::EpochCheckAcceptsAbsentOwned) => Ok(()),
             Some(_) | None => fenced,
         }
     }
@@ -55,5 +55,5 @@ pub fn epoch_check(
 fn counts_as_assigned(rules: &Rules, member: &CurrentAssignment, partition: &TopicPartition) -> bool {
     // Mutant: `EpochCheckCountsPending` also counts partitions pending revocation.
     member.assigned.contains_key(partition)
-        || (rules.slips(Mutation::EpochCheckCountsPending) && member.pending_revocation.contains_key(partition))
+        || (rules.has_mutant(Mutant::EpochCheckCountsPending) && member.pending_revocation.contains_key(partition))
 }

@@ -8,7 +8,7 @@ use crate::coordinator::draft::Draft;
 use crate::coordinator::leave;
 use crate::coordinator::log::Entry;
 use crate::coordinator::machine::Coordinator;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{GroupId, MemberId, TopicName};
 use crate::coordinator::records::{OffsetCommitKey, Record};
 use crate::coordinator::request::NamedPartition;
@@ -43,7 +43,7 @@ impl Coordinator {
         // Mutant: `RebalanceTimerIgnoresEpoch` removes the member anyway.
         let progressed = key.kind == TimerKind::Rebalance
             && member.is_some_and(|member| Some(member.member_epoch()) != armed.epoch)
-            && !self.rules.slips(Mutation::RebalanceTimerIgnoresEpoch);
+            && !self.rules.has_mutant(Mutant::RebalanceTimerIgnoresEpoch);
         let removed =
             if member.is_none() || progressed { None } else { self.remove_member(&key.group_id, &key.member_id) };
         Fired {
@@ -103,7 +103,7 @@ impl Coordinator {
         self.append(entries, None);
 
         // Mutant: deletes a group that has offsets in an open transaction (KAFKA-19163).
-        let forgets = self.rules.slips(Mutation::ExpiryForgetsTransactions);
+        let forgets = self.rules.has_mutant(Mutant::ExpiryForgetsTransactions);
         let offsets = &self.state.offsets;
         let has_offsets =
             |id: &GroupId| if forgets { offsets.committed(id).next().is_some() } else { offsets.has_any(id) };

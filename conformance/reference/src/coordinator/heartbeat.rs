@@ -7,7 +7,7 @@ use crate::coordinator::draft::{Context, Draft, TimerAction};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::membership;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, MemberId, TopicPartition};
 use crate::coordinator::reconciliation::{CurrentAssignment, Inputs, MemberState, Subscription, reconcile};
 use crate::coordinator::records::{ConsumerGroupMemberMetadataValue, RecordFormat};
@@ -26,7 +26,7 @@ pub(crate) fn heartbeat(
 ) -> Result<HeartbeatResponse, ErrorCode> {
     membership::admit(context, draft, request, member_id)?;
     let joins = request.member_epoch == Epoch::JOIN;
-    if joins && context.rules.slips(Mutation::RejoinForgetsAssignment) && draft.member(member_id).is_some() {
+    if joins && context.rules.has_mutant(Mutant::RejoinForgetsAssignment) && draft.member(member_id).is_some() {
         // Mutant: a member that rejoins loses its epoch and partitions.
         draft.current_assignment(member_id, &CurrentAssignment::joining())?;
     }
@@ -42,7 +42,7 @@ pub(crate) fn heartbeat(
     // After a join or a full heartbeat, the client may have missed a response, so the assignment is sent again.
     // Mutant: `AssignmentNotSent` sends it only after a join.
     let repeats = context.rules.repeats_revocation && current.state == MemberState::Unrevoked;
-    let sends = joins || repeats || ((is_full || changed) && !context.rules.slips(Mutation::AssignmentNotSent));
+    let sends = joins || repeats || ((is_full || changed) && !context.rules.has_mutant(Mutant::AssignmentNotSent));
     Ok(HeartbeatResponse {
         member_id: member_id.clone(),
         member_epoch: current.member_epoch,
@@ -191,7 +191,7 @@ fn update_member(
         && preferred != preferred_assignor(draft.group());
     // Mutant: `SubscriptionChangeUnnoticed` does not bump the group epoch for a new subscription.
     let subscription_bumps =
-        (names_changed || regex_resolved) && !context.rules.slips(Mutation::SubscriptionChangeUnnoticed);
+        (names_changed || regex_resolved) && !context.rules.has_mutant(Mutant::SubscriptionChangeUnnoticed);
     let mut bumps = subscription_bumps || assignor_changed;
     let mut hash = draft.group().metadata_hash();
     if bumps || context.refresh {
@@ -234,7 +234,7 @@ fn reconciled(
         owned,
         is_free: &|partition| {
             group.partition_epochs.is_free(partition)
-                || (context.rules.slips(Mutation::PendingIsFree) && is_pending(group, partition))
+                || (context.rules.has_mutant(Mutant::PendingIsFree) && is_pending(group, partition))
         },
         is_subscribed: &|topic_id| subscribed.contains(&topic_id),
         subscription,
@@ -285,7 +285,7 @@ fn restart_timers(
         // The join and sync timers bound a classic member's rebalance (`GroupMetadataManager#maybeReconcile`).
     } else if after.state == MemberState::Unrevoked {
         // Mutant: `RebalanceTimerRestarted` lets every heartbeat extend the deadline (KAFKA-16249).
-        if after != before || rules.slips(Mutation::RebalanceTimerRestarted) {
+        if after != before || rules.has_mutant(Mutant::RebalanceTimerRestarted) {
             timers.push(TimerAction::Arm {
                 member_id: member_id.clone(),
                 kind: TimerKind::Rebalance,
@@ -293,12 +293,12 @@ fn restart_timers(
                 epoch: Some(after.member_epoch),
             });
         }
-    } else if after != before && !rules.slips(Mutation::RebalanceTimerNotCancelled) {
+    } else if after != before && !rules.has_mutant(Mutant::RebalanceTimerNotCancelled) {
         // Mutant: `RebalanceTimerNotCancelled` leaves the timer running after the revocation.
         timers.push(TimerAction::Cancel { member_id: member_id.clone(), kind: TimerKind::Rebalance });
     }
     // Mutant: `SessionNotRestarted` starts the session timer only when the member joins.
-    if is_new || !rules.slips(Mutation::SessionNotRestarted) {
+    if is_new || !rules.has_mutant(Mutant::SessionNotRestarted) {
         timers.push(TimerAction::Arm {
             member_id: member_id.clone(),
             kind: TimerKind::Session,

@@ -56,7 +56,7 @@ impl ConsumerGroup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::coordinator::{Config, Mutation, Rules};
+    use crate::coordinator::{Config, Mutant, Rules};
 
     fn with_a_needless_second_state(rules: Rules) -> Coordinator {
         let mut coordinator = Coordinator::new(rules, Config::default());
@@ -72,6 +72,6 @@ mod tests {
 
     #[test]
     fn a_mutant_may_break_an_invariant() {
-        with_a_needless_second_state(Rules::default().with(Mutation::TransactionNotVerified)).validate();
+        with_a_needless_second_state(Rules::default().with(Mutant::TransactionNotVerified)).validate();
     }
 }

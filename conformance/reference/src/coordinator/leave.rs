@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::coordinator::draft::{Context, Draft, TimerAction};
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, InstanceId, MemberId};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::request::{HeartbeatRequest, HeartbeatResponse};
@@ -46,7 +46,7 @@ fn static_leaver(
     match draft.group().static_members.get(instance_id).filter(|known| draft.member(known).is_some()) {
         None => Err(ErrorCode::UnknownMemberId),
         // Mutant: `LeaveIgnoresMemberId` lets a replaced member remove its successor.
-        Some(known) if known != member_id && !context.rules.slips(Mutation::LeaveIgnoresMemberId) => {
+        Some(known) if known != member_id && !context.rules.has_mutant(Mutant::LeaveIgnoresMemberId) => {
             Err(ErrorCode::FencedInstanceId)
         }
         Some(known) => Ok(known.clone()),
@@ -61,10 +61,10 @@ fn leave_temporarily(context: &Context<'_>, draft: &mut Draft<'_>, member_id: &M
     // Kafka resets the assignment epochs, which lets a member that returns with the same id commit with any older epoch.
     // Mutant: keeps them, although the rules reset them.
     let keeps_epochs =
-        context.rules.leave_keeps_epochs || context.rules.slips(Mutation::StaticLeaveKeepsAssignmentEpochs);
+        context.rules.leave_keeps_epochs || context.rules.has_mutant(Mutant::StaticLeaveKeepsAssignmentEpochs);
     let assigned = current.assigned.iter().map(|(&p, &a)| (p, if keeps_epochs { a } else { Epoch(0) })).collect();
     // Mutant: keeps the partitions pending revocation, so no other member can get them.
-    let keeps_pending = context.rules.slips(Mutation::LeaveKeepsPending);
+    let keeps_pending = context.rules.has_mutant(Mutant::LeaveKeepsPending);
     let pending_revocation = if keeps_pending { current.pending_revocation } else { BTreeMap::new() };
     let left = CurrentAssignment { member_epoch: Epoch::LEAVE_TEMPORARILY, assigned, pending_revocation, ..current };
     draft.current_assignment(member_id, &left)
@@ -86,12 +86,12 @@ pub(crate) fn remove(context: &Context<'_>, draft: &mut Draft<'_>, member_ids: &
     }
     let (epoch, hash) = (draft.group().group_epoch().next(), target::hash_after_removal(context, draft.group()));
     // Mutant: `RemovalWithoutBump` keeps the group epoch, so the freed partitions are not reassigned.
-    if !context.rules.slips(Mutation::RemovalWithoutBump) {
+    if !context.rules.has_mutant(Mutant::RemovalWithoutBump) {
         draft.group_metadata(epoch, hash)?;
     }
     // Mutant: `EmptyGroupLags` leaves the assignment epoch behind.
     let catches_up =
-        context.rules.empty_group == EmptyGroup::CatchesUp && !context.rules.slips(Mutation::EmptyGroupLags);
+        context.rules.empty_group == EmptyGroup::CatchesUp && !context.rules.has_mutant(Mutant::EmptyGroupLags);
     if draft.group().members.is_empty() && catches_up {
         draft.target_metadata(draft.group().group_epoch(), 0)?;
     }

@@ -5,7 +5,7 @@ use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};
 use crate::coordinator::epoch_check::epoch_check;
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, InstanceId, MemberId};
 use crate::coordinator::request::HeartbeatRequest;
 use crate::coordinator::rules::FullGroup;
@@ -38,7 +38,7 @@ pub(crate) fn admit(
             static_member::replace(context, draft, &known, member_id, Protocol::Consumer)
         }
         // Mutant: `InstanceIdNotFenced` does not notice that another member id now holds the instance id.
-        Some(known) if known != *member_id && !context.rules.slips(Mutation::InstanceIdNotFenced) => {
+        Some(known) if known != *member_id && !context.rules.has_mutant(Mutant::InstanceIdNotFenced) => {
             Err(ErrorCode::FencedInstanceId)
         }
         Some(_) => match draft.member(member_id) {
@@ -70,7 +70,8 @@ pub(crate) fn check_size(
     let known = takes_successors && instance_id.is_some_and(|id| group.static_members.contains_key(id));
     let full = group.members.len() >= context.config.max_group_size;
     // Mutant: `GroupSizeUnlimited` ignores the limit.
-    if full && !known && !group.members.contains_key(member_id) && !context.rules.slips(Mutation::GroupSizeUnlimited) {
+    if full && !known && !group.members.contains_key(member_id) && !context.rules.has_mutant(Mutant::GroupSizeUnlimited)
+    {
         return Err(ErrorCode::GroupMaxSizeReached);
     }
     Ok(())

@@ -30,7 +30,7 @@
 //! | 6 classic groups | `classic_group` |
 //!
 //! The coordinator has no clock, randomness or threads. The caller supplies ids and the current time. [`Rules`] holds
-//! the differences between releases, and a [`Mutation`] plants a bug.
+//! the differences between releases, and a [`Mutant`] plants a bug.
 
 mod assignor;
 mod classic;
@@ -51,7 +51,7 @@ mod leave;
 pub mod log;
 mod machine;
 mod membership;
-mod mutation;
+mod mutant;
 mod names;
 mod offset_commit;
 mod offset_fetch;
@@ -77,7 +77,7 @@ pub use durability::LoadError;
 pub use encoded_log::StoredRecord;
 pub use error::ErrorCode;
 pub use machine::{Activity, Coordinator, Output, Reply, Survives, Ticket, UnknownTopic};
-pub use mutation::Mutation;
+pub use mutant::Mutant;
 pub use names::{Epoch, GroupId, InstanceId, MemberId, ProducerEpoch, ProducerId, TopicName, TopicPartition};
 pub use replay_error::ReplayError;
 pub use request::{Answer, Request, Response};

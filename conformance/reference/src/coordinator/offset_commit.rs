@@ -5,7 +5,7 @@ use crate::coordinator::classic_group;
 use crate::coordinator::commit_check::{CommitCall, CommitMember, CommitValidator, commit_check};
 use crate::coordinator::config::Config;
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, GroupId, InstanceId, MemberId, TopicName, TopicPartition};
 use crate::coordinator::reconciliation::MemberState;
 use crate::coordinator::records::{OffsetCommitKey, OffsetCommitValue, Record};
@@ -112,7 +112,7 @@ pub(crate) fn commit(context: &CommitContext<'_>, commit: &Commit<'_>) -> Result
                     Ok(error) => error,
                     // Mutant: the request fails, but the offsets of the partitions before the rejected one are still
                     // stored.
-                    Err(error) if context.rules.slips(Mutation::PartialCommit) => {
+                    Err(error) if context.rules.has_mutant(Mutant::PartialCommit) => {
                         decision.refused = Some(error);
                         return Ok(decision);
                     }
@@ -160,7 +160,7 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
             // simple group, which only stores offsets.
             (_, true) => Ok(()),
             // Mutant: creates the group for a commit that has an epoch.
-            (false, false) if rules.slips(Mutation::CommitCreatesGroup) => Ok(()),
+            (false, false) if rules.has_mutant(Mutant::CommitCreatesGroup) => Ok(()),
             // An epoch implies membership, but the group does not exist. Clients before version 9 expect the older
             // error.
             (false, false) if commit.transactional || commit.api_version >= 9 => Err(ErrorCode::GroupIdNotFound),
@@ -213,8 +213,8 @@ fn commit_partition(
     // Mutant: `MetadataLimitIgnored` stores it anyway.
     let metadata = request.metadata.clone().unwrap_or_default();
     let too_large = metadata.encode_utf16().count() > context.config.offset_metadata_max_size;
-    if too_large && !rules.slips(Mutation::MetadataLimitIgnored) {
-        if rules.slips(Mutation::OversizedMetadataLeavesPending) {
+    if too_large && !rules.has_mutant(Mutant::MetadataLimitIgnored) {
+        if rules.has_mutant(Mutant::OversizedMetadataLeavesPending) {
             // Mutant: the rejected partition stays pending forever (KAFKA-16371).
             decision.phantoms.push(NamedPartition { topic: resolved.name.clone(), partition: request.partition });
         }
@@ -224,7 +224,7 @@ fn commit_partition(
     if let Err(error) = validator.check(resolved.partition) {
         let error = client_error(rules, commit, error);
         // Mutant: `CommitFencedByPartition` fails only this partition.
-        return if rules.slips(Mutation::CommitFencedByPartition) { Ok(error) } else { Err(error) };
+        return if rules.has_mutant(Mutant::CommitFencedByPartition) { Ok(error) } else { Err(error) };
     }
     // Mutant: `LeaderEpochLost` stores the offset without its leader epoch.
     decision.records.push(Record::OffsetCommit {
@@ -236,7 +236,7 @@ fn commit_partition(
         },
         value: Some(OffsetCommitValue {
             offset: request.offset,
-            leader_epoch: if rules.slips(Mutation::LeaderEpochLost) { -1 } else { request.leader_epoch },
+            leader_epoch: if rules.has_mutant(Mutant::LeaderEpochLost) { -1 } else { request.leader_epoch },
             metadata,
             commit_timestamp_ms: context.now_ms,
             expire_timestamp_ms: -1,

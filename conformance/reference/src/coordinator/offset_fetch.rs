@@ -5,7 +5,7 @@
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::Epoch;
 use crate::coordinator::records::Uuid;
 use crate::coordinator::request::{FetchResponse, FetchedOffset, NamedPartition, OffsetFetchRequest};
@@ -45,12 +45,12 @@ fn check(rules: &Rules, group: &ConsumerGroup, request: &OffsetFetchRequest) -> 
     }
     let Some(member) = request.member_id.as_ref().and_then(|id| group.members.get(id)) else {
         // Mutant: accepts an unknown member.
-        let passes = rules.slips(Mutation::FetchAcceptsUnknownMember);
+        let passes = rules.has_mutant(Mutant::FetchAcceptsUnknownMember);
         return if passes { Ok(()) } else { Err(ErrorCode::UnknownMemberId) };
     };
     // Mutant: `FetchUnchecked` accepts an older epoch, and `FetchNotFenced` accepts any epoch.
-    let older_passes = rules.slips(Mutation::FetchUnchecked) && epoch < member.member_epoch();
-    if epoch == member.member_epoch() || older_passes || rules.slips(Mutation::FetchNotFenced) {
+    let older_passes = rules.has_mutant(Mutant::FetchUnchecked) && epoch < member.member_epoch();
+    if epoch == member.member_epoch() || older_passes || rules.has_mutant(Mutant::FetchNotFenced) {
         return Ok(());
     }
     Err(match member.protocol() {
@@ -75,7 +75,7 @@ fn fetch_one(
     };
     let unstable = request.require_stable && state.offsets.is_pending(&request.group_id, partition);
     // Mutant: `UnstableOffsetAnswered` returns an offset that the open transaction may replace.
-    if unstable && !rules.slips(Mutation::UnstableOffsetAnswered) {
+    if unstable && !rules.has_mutant(Mutant::UnstableOffsetAnswered) {
         return FetchedOffset { error: ErrorCode::UnstableOffsetCommit, ..none };
     }
     // A recreated topic must not inherit the old one's offset. A fetch of all offsets names no topic id to compare with.

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use crate::coordinator::log::Producer;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{GroupId, ProducerId};
 use crate::coordinator::records::{OffsetCommitKey, OffsetCommitValue};
 use crate::coordinator::request::{NamedPartition, TxnOutcome};
@@ -77,7 +77,7 @@ impl Offsets {
         let partition = NamedPartition::new(&key.topic, key.partition);
         match (value, producer) {
             // Mutant: `TxnOffsetsCommittedAtOnce` does not wait for the marker.
-            (Some(value), Some(producer)) if !rules.slips(Mutation::TxnOffsetsCommittedAtOnce) => {
+            (Some(value), Some(producer)) if !rules.has_mutant(Mutant::TxnOffsetsCommittedAtOnce) => {
                 let stored = StoredOffset { value: value.clone(), log_offset };
                 let groups = self.pending.entry(producer.id).or_default();
                 groups.entry(group_id).or_default().insert(partition, stored);
@@ -91,7 +91,7 @@ impl Offsets {
                     offsets.remove(&partition);
                 }
                 // Mutant: `OffsetTombstoneKeepsPending` lets a later marker restore the deleted offset.
-                if !rules.slips(Mutation::OffsetTombstoneKeepsPending) {
+                if !rules.has_mutant(Mutant::OffsetTombstoneKeepsPending) {
                     for groups in self.pending.values_mut() {
                         if let Some(offsets) = groups.get_mut(&group_id) {
                             offsets.remove(&partition);
@@ -108,7 +108,7 @@ impl Offsets {
     pub(crate) fn replay_marker(&mut self, rules: &Rules, producer_id: ProducerId, outcome: TxnOutcome) {
         let Some(groups) = self.pending.remove(&producer_id) else { return };
         // Mutant: `AbortCommits` commits the transaction's pending offsets after an ABORT marker too.
-        if outcome == TxnOutcome::Abort && !rules.slips(Mutation::AbortCommits) {
+        if outcome == TxnOutcome::Abort && !rules.has_mutant(Mutant::AbortCommits) {
             return;
         }
         for (group_id, offsets) in groups {
@@ -116,7 +116,7 @@ impl Offsets {
             for (partition, stored) in offsets {
                 let newer = committed.get(&partition).is_none_or(|there| there.log_offset < stored.log_offset);
                 // Mutant: `MarkerWins` overwrites a later commit (KAFKA-5247, KAFKA-14505).
-                if newer || rules.slips(Mutation::MarkerWins) {
+                if newer || rules.has_mutant(Mutant::MarkerWins) {
                     committed.insert(partition, stored);
                 }
             }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, MemberId, TopicPartition};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::replay_error::ReplayError;
@@ -51,7 +51,7 @@ impl PartitionEpochs {
                 self.add(rules, member_id, new.member_epoch, *partition)?;
             }
         }
-        if rules.slips(Mutation::RegrantForgetsOwner) {
+        if rules.has_mutant(Mutant::RegrantForgetsOwner) {
             // Mutant: frees every partition that is no longer pending, even if the member has regained it
             // (KAFKA-16147).
             let still_pending = |p: &TopicPartition| new.is_some_and(|new| new.pending_revocation.contains_key(p));
@@ -77,7 +77,7 @@ impl PartitionEpochs {
                 Ok(())
             }
             // Mutant: fails the replay if the partition's owner does not match, instead of ignoring the release.
-            _ if rules.slips(Mutation::ReplayRefusesTakeover) => Err(ReplayError::NotHeld { partition }),
+            _ if rules.has_mutant(Mutant::ReplayRefusesTakeover) => Err(ReplayError::NotHeld { partition }),
             _ => Ok(()),
         }
     }
@@ -97,7 +97,7 @@ impl PartitionEpochs {
                 ReplayChecks::LaterWins => false,
             };
             // Mutant: `ReplayRefusesTakeover` fails whenever the partition has an owner.
-            if refuses || rules.slips(Mutation::ReplayRefusesTakeover) {
+            if refuses || rules.has_mutant(Mutant::ReplayRefusesTakeover) {
                 return Err(ReplayError::AlreadyHeld {
                     partition,
                     holder: holder.member_id.clone(),

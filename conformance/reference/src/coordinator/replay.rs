@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::coordinator::group::{ConsumerGroup, Member};
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, GroupId, InstanceId, MemberId, TopicName, TopicPartition};
 use crate::coordinator::reconciliation::{CurrentAssignment, MemberState};
 use crate::coordinator::records::{
@@ -141,7 +141,7 @@ impl ConsumerGroup {
 /// Checks that a tombstone may be applied. Kafka requires the dependent records to be deleted first (`parts_left` is
 /// false). The fixed variant accepts any order.
 fn tombstone(rules: &Rules, of: &str, is_present: bool, parts_left: bool) -> Result<(), ReplayError> {
-    if !is_present && rules.slips(Mutation::ReplayRefusesAbsent) {
+    if !is_present && rules.has_mutant(Mutant::ReplayRefusesAbsent) {
         // Mutant: fails although compaction can remove the record before its tombstone (KAFKA-17306).
         return Err(ReplayError::Absent(of.to_owned()));
     }
@@ -185,7 +185,7 @@ impl CurrentAssignment {
         // Mutant: `MissingEpochsAreZero` uses 0 for missing assignment epochs, which accepts commits from before the
         // member got the partition.
         let missing =
-            if rules.slips(Mutation::MissingEpochsAreZero) { Epoch(0) } else { Epoch(value.member_epoch.max(0)) };
+            if rules.has_mutant(Mutant::MissingEpochsAreZero) { Epoch(0) } else { Epoch(value.member_epoch.max(0)) };
         let read = |topics: &[CurrentTopicPartitions]| {
             topics
                 .iter()

@@ -15,7 +15,7 @@ pub enum ReplayError {
         /// The current owner's member epoch.
         epoch: Epoch,
     },
-    /// A member releases a partition that it does not own. Only the mutant [`super::Mutation::ReplayRefusesTakeover`]
+    /// A member releases a partition that it does not own. Only the mutant [`super::Mutant::ReplayRefusesTakeover`]
     /// reports this.
     #[error("partition {} of topic {:?} is released by a member that does not have it", partition.partition, partition.topic_id)]
     NotHeld {
@@ -28,7 +28,7 @@ pub enum ReplayError {
         /// The group id or member id in the tombstone.
         String,
     ),
-    /// A tombstone deletes something that does not exist. Only the mutant [`super::Mutation::ReplayRefusesAbsent`]
+    /// A tombstone deletes something that does not exist. Only the mutant [`super::Mutant::ReplayRefusesAbsent`]
     /// reports this.
     #[error("the tombstone of {0} came without anything to delete")]
     Absent(

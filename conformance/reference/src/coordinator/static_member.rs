@@ -4,7 +4,7 @@ use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::log::{Entry, Log};
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, GroupId, MemberId};
 use crate::coordinator::reconciliation::CurrentAssignment;
 use crate::coordinator::records::Record;
@@ -28,17 +28,17 @@ pub(crate) fn replace(
     let both_consumer = old.protocol() == Protocol::Consumer && joiner == Protocol::Consumer;
     let has_left = old.member_epoch() == Epoch::LEAVE_TEMPORARILY;
     // Mutant: `InstanceIdNeverUnreleased` replaces a member that is still active.
-    if both_consumer && !has_left && !rules.slips(Mutation::InstanceIdNeverUnreleased) {
+    if both_consumer && !has_left && !rules.has_mutant(Mutant::InstanceIdNeverUnreleased) {
         return Err(ErrorCode::UnreleasedInstanceId);
     }
     let target = draft.group().target_of(old_id);
     // Mutant: `ReplacedMemberStays` leaves the old member in the group.
-    if !rules.slips(Mutation::ReplacedMemberStays) {
+    if !rules.has_mutant(Mutant::ReplacedMemberStays) {
         draft.remove_member(old_id)?;
     }
     draft.member_metadata(new_id, old.metadata_or_default())?;
     draft.target_member(new_id, &target)?;
-    let current = if rules.slips(Mutation::ReplacementForgetsAssignment) {
+    let current = if rules.has_mutant(Mutant::ReplacementForgetsAssignment) {
         // Mutant: the successor starts without partitions.
         CurrentAssignment::joining()
     } else {
@@ -48,7 +48,7 @@ pub(crate) fn replace(
     draft.current_assignment(new_id, &successor)
 }
 
-/// True if another member later joined with this member's instance id. Only [`Mutation::ReplacedMemberAccepted`] needs it.
+/// True if another member later joined with this member's instance id. Only [`Mutant::ReplacedMemberAccepted`] needs it.
 pub(crate) fn has_successor(log: &Log, group_id: &GroupId, member_id: &MemberId) -> bool {
     let mut holders = log.entries().iter().filter_map(|(_, entry)| match entry {
         Entry::Record { record: Record::ConsumerGroupMemberMetadata { key, value: Some(value) }, .. }

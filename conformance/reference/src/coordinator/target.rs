@@ -8,13 +8,13 @@ use crate::coordinator::config::ScriptedTarget;
 use crate::coordinator::draft::{Context, Draft};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::ConsumerGroup;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 
 /// Returns true if the assignment interval since the last target has not yet passed (KIP-1263). A group's first target
 /// is never delayed.
 pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
     let last_ms = group.assignment_timestamp_ms();
-    if context.rules.slips(Mutation::TargetNeverRecomputed) && group.target_metadata.is_some() {
+    if context.rules.has_mutant(Mutant::TargetNeverRecomputed) && group.target_metadata.is_some() {
         // Mutant: keeps the first target forever.
         return true;
     }
@@ -23,7 +23,7 @@ pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
         last_ms != 0
             && context.rules.assignment_delay
             && context.assignor_now_ms < last_ms.saturating_add(interval_ms)
-            && !context.rules.slips(Mutation::AssignmentIntervalIgnored)
+            && !context.rules.has_mutant(Mutant::AssignmentIntervalIgnored)
     })
 }
 

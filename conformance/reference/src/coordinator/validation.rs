@@ -3,14 +3,14 @@
 
 use crate::coordinator::assignor::Assignor;
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::Epoch;
 use crate::coordinator::request::HeartbeatRequest;
 use crate::coordinator::rules::Rules;
 
 /// Rejects a heartbeat with missing or inconsistent fields, or with an unknown assignor.
 pub(crate) fn validate(rules: &Rules, request: &HeartbeatRequest) -> Result<(), ErrorCode> {
-    if rules.slips(Mutation::RequestsNotValidated) {
+    if rules.has_mutant(Mutant::RequestsNotValidated) {
         // Mutant: accepts every request.
         return Ok(());
     }

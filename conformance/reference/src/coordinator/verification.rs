@@ -3,7 +3,7 @@
 
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::machine::Coordinator;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::request::Request;
 
 /// The first `TxnOffsetCommit` version whose clients know `TRANSACTION_ABORTABLE`.
@@ -15,7 +15,7 @@ impl Coordinator {
     pub fn verify_transaction(&self, request: &Request, is_in_transaction: bool) -> Result<(), ErrorCode> {
         let Request::TxnOffsetCommit(commit) = request else { return Ok(()) };
         // Mutant: `TransactionNotVerified` accepts the late commit.
-        if is_in_transaction || self.rules.slips(Mutation::TransactionNotVerified) {
+        if is_in_transaction || self.rules.has_mutant(Mutant::TransactionNotVerified) {
             Ok(())
         } else if commit.api_version >= ABORTABLE_SINCE {
             Err(ErrorCode::TransactionAbortable)

@@ -8,9 +8,9 @@ use super::election::ElectionKind;
 use super::error::ErrorCode;
 use super::message::AlterPartitionRequest;
 use super::metadata::BrokerRecord;
+use super::mutant::Mutant;
 use super::names::{BrokerEpoch, BrokerId};
 use super::partition_change::{Assignment, Change, ChangeRecord, without};
-use super::slip::Slip;
 
 /// The fixes of the controller's findings. docs/protocols/controller.md 5 describes them. The default is Kafka 4.4.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -272,7 +272,7 @@ impl Controller {
             isr.push(*first.ok_or(ErrorCode::InvalidReplicaAssignment)?);
         }
         // Mutant: `CancelKeepsAdded` only ends the reassignment.
-        let keeps = self.setup.rules.bugs.has(Slip::CancelKeepsAdded);
+        let keeps = self.setup.rules.bugs.has(Mutant::CancelKeepsAdded);
         let (replicas, isr) = if keeps { (replicas, None) } else { (original, Some(isr)) };
         Ok(Change { isr, assignment: Some(Assignment { replicas, ..Assignment::default() }), ..Change::default() })
     }
@@ -281,7 +281,7 @@ impl Controller {
     fn clear_elr(&mut self) {
         let (fixes, elr) = (self.setup.rules.controller, self.state.elr.clone());
         // Mutant: `MinimumKeepsElr` writes no `ClearElrRecord` (KAFKA-16540).
-        let is_written = (self.setup.elr || fixes.elr_drains) && !self.setup.rules.bugs.has(Slip::MinimumKeepsElr);
+        let is_written = (self.setup.elr || fixes.elr_drains) && !self.setup.rules.bugs.has(Mutant::MinimumKeepsElr);
         if is_written && (!elr.is_empty() || self.last_known().is_some()) {
             let kept = if fixes.clearing_keeps_last_leader && self.state.isr.is_empty() {
                 self.state.last_known.or(elr.first().copied())
@@ -321,7 +321,7 @@ impl Controller {
         books.is_deleted = true;
         books.outdated_elr_entries = without(&books.outdated_elr_entries, &self.state.elr);
         // Mutant: `DeletionKeepsElrIndex` forgets the ELR's own entries too.
-        if self.setup.rules.bugs.has(Slip::DeletionKeepsElrIndex) {
+        if self.setup.rules.bugs.has(Mutant::DeletionKeepsElrIndex) {
             books.outdated_elr_entries.extend(&self.state.elr);
         }
         // Kafka updates the directories' index inside its loop over the ISR.

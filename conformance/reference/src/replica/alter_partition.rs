@@ -6,8 +6,8 @@ use super::election::PartitionState;
 use super::error::ErrorCode;
 use super::message::AlterPartitionRequest;
 use super::metadata::Registrations;
+use super::mutant::Mutant;
 use super::names::{BrokerEpoch, BrokerId};
-use super::slip::Slip;
 use crate::bugs::Bugs;
 
 /// Returns the error of the first check that fails. There is only one partition, so it is never unknown.
@@ -16,7 +16,7 @@ pub fn validate_alter_partition(
     brokers: &Registrations,
     requester: BrokerId,
     request: &AlterPartitionRequest,
-    bugs: Bugs<Slip>,
+    bugs: Bugs<Mutant>,
 ) -> Result<(), ErrorCode> {
     let registered = brokers.get(requester).map(|broker| broker.broker_epoch);
     let members = || request.isr.keys();
@@ -24,13 +24,13 @@ pub fn validate_alter_partition(
         // The sender has restarted since it sent the request, so its view of the followers is obsolete.
         () if registered != Some(request.broker_epoch) => Err(ErrorCode::StaleBrokerEpoch),
         // Mutant: fences a leader that is ahead of this controller (KAFKA-14154).
-        () if request.leader_epoch > state.leader_epoch && bugs.has(Slip::StaleControllerFences) => {
+        () if request.leader_epoch > state.leader_epoch && bugs.has(Mutant::StaleControllerFences) => {
             Err(ErrorCode::FencedLeaderEpoch)
         }
         // Only a newer controller can have issued a higher epoch, so the leader must retry there.
         () if request.leader_epoch > state.leader_epoch => Err(ErrorCode::NotController),
         // Mutant: treats a higher partition epoch as a failed compare-and-set (KAFKA-14154).
-        () if request.partition_epoch > state.partition_epoch && bugs.has(Slip::StaleControllerFences) => {
+        () if request.partition_epoch > state.partition_epoch && bugs.has(Mutant::StaleControllerFences) => {
             Err(ErrorCode::InvalidUpdateVersion)
         }
         // A higher partition epoch also comes from a newer controller.
@@ -41,7 +41,7 @@ pub fn validate_alter_partition(
         () if state.leader != Some(requester) => Err(ErrorCode::InvalidRequest),
         // The proposal is based on an outdated ISR, and could undo a later change.
         // Mutant: `PartitionEpochIgnored` accepts it.
-        () if request.partition_epoch < state.partition_epoch && !bugs.has(Slip::PartitionEpochIgnored) => {
+        () if request.partition_epoch < state.partition_epoch && !bugs.has(Mutant::PartitionEpochIgnored) => {
             Err(ErrorCode::InvalidUpdateVersion)
         }
         // The ISR must consist of replicas, and must include the leader.
@@ -60,9 +60,10 @@ pub fn validate_alter_partition(
 }
 
 /// Returns true if the broker is active and has not restarted since the leader saw it with broker epoch `epoch`.
-fn may_be_member(brokers: &Registrations, member: BrokerId, epoch: BrokerEpoch, bugs: Bugs<Slip>) -> bool {
+fn may_be_member(brokers: &Registrations, member: BrokerId, epoch: BrokerEpoch, bugs: Bugs<Mutant>) -> bool {
     // Mutant: `BrokerEpochIgnored` admits a restarted broker, and `FencedReplicaJoins` a fenced one.
-    let same = |registered| epoch == BrokerEpoch::UNKNOWN || epoch == registered || bugs.has(Slip::BrokerEpochIgnored);
-    (brokers.is_active(member) || bugs.has(Slip::FencedReplicaJoins))
+    let same =
+        |registered| epoch == BrokerEpoch::UNKNOWN || epoch == registered || bugs.has(Mutant::BrokerEpochIgnored);
+    (brokers.is_active(member) || bugs.has(Mutant::FencedReplicaJoins))
         && brokers.get(member).is_some_and(|broker| same(broker.broker_epoch))
 }

@@ -10,12 +10,12 @@ use super::message::{
     Content, EpochRequest, EpochRequestVersion, FetchReply, FetchRequest, Fetched, ListOffsetsRequest, ListedOffset,
     Message, OffsetSpec,
 };
+use super::mutant::Mutant;
 use super::names::{BrokerId, Correlation, LeaderEpoch, Node, Offset};
 use super::out_of_range::{AfterLatest, after_earliest, after_latest};
 use super::process::Process;
 use super::records::epoch_of;
 use super::rules::{Appended, BatchCut, Fencing, ReplyMatch};
-use super::slip::Slip;
 use super::tiering::DroppedHistory;
 use super::truncation::{OwnLog, truncation_target};
 use crate::storage::batch_reader::{BatchReader, LogBatch};
@@ -62,7 +62,7 @@ impl Process {
     fn ask_epoch_end(&mut self, entry: FetchEntry, epoch: LeaderEpoch) {
         let rules = self.setup.rules;
         // Mutant: `AlwaysAsksInNewVersion` ignores the inter-broker protocol, so an old leader rejects the request.
-        let version = if self.slips(Slip::AlwaysAsksInNewVersion) { rules.understands } else { rules.sends };
+        let version = if self.has_mutant(Mutant::AlwaysAsksInNewVersion) { rules.understands } else { rules.sends };
         let fenced = version >= EpochRequestVersion::V2 && rules.fencing == Fencing::CurrentEpoch;
         let current_leader_epoch = fenced.then_some(entry.leader_epoch);
         let request = EpochRequest { epoch, current_leader_epoch, version };
@@ -150,14 +150,14 @@ impl Process {
                 // leader epoch must match too.
                 // Mutant: `LateFetchReplyUsed` compares only the offset, like `kafka-4.0` (KAFKA-18991).
                 let offset_alone =
-                    self.setup.rules.reply_match == ReplyMatch::Offset || self.slips(Slip::LateFetchReplyUsed);
+                    self.setup.rules.reply_match == ReplyMatch::Offset || self.has_mutant(Mutant::LateFetchReplyUsed);
                 let ready = entry.state == FetchState::Fetching && !entry.backing_off;
                 ready && entry.offset == offset && (same_epoch || offset_alone)
             }
             Asked::EpochEnd => {
                 // The leader may have truncated its log since it responded in an earlier epoch.
                 // Mutant: `LateEpochAnswerUsed` uses that response (KAFKA-7786).
-                entry.state == FetchState::Truncating && (same_epoch || self.slips(Slip::LateEpochAnswerUsed))
+                entry.state == FetchState::Truncating && (same_epoch || self.has_mutant(Mutant::LateEpochAnswerUsed))
             }
             Asked::Latest | Asked::Earliest => same_epoch,
         }
@@ -169,7 +169,7 @@ impl Process {
     fn on_error(&mut self, error: ErrorCode, same_epoch: bool) -> Result<(), LogError> {
         match error {
             // Mutant: `FencedRetries` retries this error too.
-            ErrorCode::FencedLeaderEpoch if same_epoch && !self.slips(Slip::FencedRetries) => self.fail(),
+            ErrorCode::FencedLeaderEpoch if same_epoch && !self.has_mutant(Mutant::FencedRetries) => self.fail(),
             _ => {
                 if let Some(entry) = &mut self.entry {
                     entry.backing_off = true;
@@ -187,7 +187,7 @@ impl Process {
     fn on_fetched(&mut self, entry: FetchEntry, reply: FetchReply) -> Result<(), LogError> {
         match reply.found {
             Fetched::Diverging(end) => {
-                if self.slips(Slip::DivergingHighWatermarkUsed) {
+                if self.has_mutant(Mutant::DivergingHighWatermarkUsed) {
                     // Mutant: takes the leader's high watermark while our log still has divergent records
                     // (KAFKA-14704).
                     self.log.set_high_watermark(reply.high_watermark);
@@ -234,14 +234,14 @@ impl Process {
             Err(error) => return Err(error),
         }
         // Mutant: `WatermarkAtLogEnd` treats every record that the follower has as committed.
-        let committed = if self.slips(Slip::WatermarkAtLogEnd) { self.log.end_offset() } else { high_watermark };
+        let committed = if self.has_mutant(Mutant::WatermarkAtLogEnd) { self.log.end_offset() } else { high_watermark };
         self.log.set_high_watermark(committed);
         if log_start > self.log.high_watermark() {
             self.fail();
             return Ok(());
         }
         // Mutant: `LogStartIgnored` keeps the records that the leader has deleted.
-        if !self.slips(Slip::LogStartIgnored) {
+        if !self.has_mutant(Mutant::LogStartIgnored) {
             self.log.advance_log_start(log_start)?;
         }
         let last = BatchReader::new(wanted).filter_map(Result::ok).last();
@@ -249,7 +249,7 @@ impl Process {
             Some(batch) => Some(epoch_of(&batch)).filter(|epoch| *epoch != LeaderEpoch::NONE),
             // Mutant: an empty response clears the last fetched epoch, which disables the leader's divergence check
             // (KAFKA-15510).
-            None if self.slips(Slip::EmptyReplyForgetsEpoch) => None,
+            None if self.has_mutant(Mutant::EmptyReplyForgetsEpoch) => None,
             None => entry.last_fetched_epoch,
         };
         self.entry = Some(FetchEntry { offset: self.log.end_offset(), last_fetched_epoch, ..entry });
@@ -260,7 +260,7 @@ impl Process {
     /// the leader has moved on, so its log may no longer extend ours (KAFKA-18723).
     fn within_own_epoch<'a>(&self, batches: &'a [u8]) -> &'a [u8] {
         // Mutant: `LaterEpochAppended` also appends batches from later leader epochs.
-        if self.setup.rules.appended == Appended::All || self.slips(Slip::LaterEpochAppended) {
+        if self.setup.rules.appended == Appended::All || self.has_mutant(Mutant::LaterEpochAppended) {
             return batches;
         }
         let mut reader = BatchReader::new(batches);
@@ -288,7 +288,7 @@ impl Process {
             }
         }
         // Mutant: `BatchAroundStartRejected` fails instead of restarting the log.
-        let may_restart = end == self.log.log_start() && !self.slips(Slip::BatchAroundStartRejected);
+        let may_restart = end == self.log.log_start() && !self.has_mutant(Mutant::BatchAroundStartRejected);
         match self.log.append_as_follower(batches, Self::clock()) {
             Err(LogError::Refused(AppendError::OffsetsGoBack { .. })) if may_restart => {
                 let first = BatchReader::new(batches).next().and_then(Result::ok);
@@ -356,7 +356,7 @@ impl Process {
         if asked == Asked::Latest {
             match after_latest(own_end, listed.offset) {
                 // Mutant: `EndBeyondLeaderKept` keeps the records beyond the leader's log end.
-                AfterLatest::TruncateTo(end) if !self.slips(Slip::EndBeyondLeaderKept) => {
+                AfterLatest::TruncateTo(end) if !self.has_mutant(Mutant::EndBeyondLeaderKept) => {
                     let offset = self.truncate(end)?;
                     self.future.on_truncated(offset);
                     self.fetch_from(entry, offset);
@@ -369,7 +369,7 @@ impl Process {
         if let Some(start) = next.restart_at {
             let before = self.log.high_watermark();
             self.restart_log_at(start)?;
-            if self.slips(Slip::FullTruncationKeepsHighWatermark) {
+            if self.has_mutant(Mutant::FullTruncationKeepsHighWatermark) {
                 // Mutant: leaves the high watermark below the new log start offset (KAFKA-9491).
                 self.log.force_high_watermark(before);
             }

@@ -11,12 +11,12 @@
 use super::broker::{BrokerSetup, LogDirectory};
 use super::epoch_check::{LocalReplica, check_leader_epoch};
 use super::fetcher::FetchState;
+use super::mutant::Mutant;
 use super::names::{LeaderEpoch, Offset};
 use super::observe::{FutureState, log_records};
 use super::out_of_range::{AfterLatest, after_earliest, after_latest};
 use super::process::Process;
 use super::rules::{FutureReplica, Truncation};
-use super::slip::Slip;
 use super::truncation::{OwnLog, truncation_target};
 use crate::storage::fs::{self, SharedFs};
 use crate::storage::log::Log;
@@ -226,7 +226,7 @@ impl Process {
         };
         entry.offset = log.end_offset();
         log.set_high_watermark(self.log.high_watermark());
-        if self.slips(Slip::FutureHighWatermarkUnbounded) {
+        if self.has_mutant(Mutant::FutureHighWatermarkUnbounded) {
             // Mutant: does not limit the high watermark to the future log's end offset.
             log.force_high_watermark(self.log.high_watermark());
         }
@@ -248,7 +248,7 @@ impl Process {
         // Mutant: `SwapLosesEmptyEpoch` does so in every variant.
         let empty = self.log.epochs().entries().last().filter(|last| last.start_offset == log.end_offset()).copied();
         if self.setup.rules.keeps_empty_epoch
-            && !self.slips(Slip::SwapLosesEmptyEpoch)
+            && !self.has_mutant(Mutant::SwapLosesEmptyEpoch)
             && let Some(empty) = empty
         {
             log.assign_epoch(empty.epoch)?;

@@ -10,11 +10,11 @@ use super::isr::{
     AlterReaction, Candidate, IsrState, PendingIsr, SentProposal, is_eligible, may_expand, on_alter_partition_reply,
 };
 use super::message::{AlterPartitionRequest, Content, FetchRequest, Message};
+use super::mutant::Mutant;
 use super::names::{BrokerEpoch, BrokerId, Node, Offset};
 use super::process::{Leading, Process, Role};
 use super::produce::check_replicated;
 use super::remote_replica::CountedFetch;
-use super::slip::Slip;
 
 impl Process {
     /// Raises the high watermark if possible, and completes the produce requests that it passes.
@@ -29,7 +29,7 @@ impl Process {
         let awaited = leading.remotes.iter().map(|(broker, remote)| Awaited {
             end: remote.end,
             in_maximal_isr: maximal.contains(broker),
-            about_to_join: !self.slips(Slip::CaughtUpNotAwaited)
+            about_to_join: !self.has_mutant(Mutant::CaughtUpNotAwaited)
                 && remote.is_caught_up(log_end, now)
                 // This also holds with `FencedReplicaJoins`. In the releases with that bug, fencing a follower raised the
                 // leader epoch, so the leader forgot that it had caught up.
@@ -41,7 +41,7 @@ impl Process {
             high_watermark: self.log.high_watermark(),
             log_end,
             committed_isr: leading.isr.committed().len(),
-            min_isr: if self.slips(Slip::RisesUnderMinIsr) { 0 } else { self.min_isr() },
+            min_isr: if self.has_mutant(Mutant::RisesUnderMinIsr) { 0 } else { self.min_isr() },
         };
         let risen = risen_high_watermark(leader, awaited);
         if let Some(risen) = risen {
@@ -89,7 +89,7 @@ impl Process {
             !broker.fenced && request.broker_epoch != BrokerEpoch::UNKNOWN && broker.broker_epoch > request.broker_epoch
         });
         // Mutant: `BrokerEpochIgnored` accepts the stale fetch.
-        if stale && !self.slips(Slip::BrokerEpochIgnored) {
+        if stale && !self.has_mutant(Mutant::BrokerEpochIgnored) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         // Kafka records the base offset of the batch that it read. Like the model of replication, we never lower the fetch offset
@@ -120,7 +120,7 @@ impl Process {
         let Role::Leader(leading) = &self.role else { return };
         let Some(remote) = leading.remotes.get(&follower) else { return };
         // Mutant: `JoinsBelowEpochStart` requires only the high watermark (KAFKA-7128).
-        let epoch_start = if self.slips(Slip::JoinsBelowEpochStart) { Offset(0) } else { leading.epoch_start };
+        let epoch_start = if self.has_mutant(Mutant::JoinsBelowEpochStart) { Offset(0) } else { leading.epoch_start };
         let joins = may_expand(Candidate {
             proposal_pending: leading.isr.pending().is_some(),
             in_isr: leading.isr.committed().contains(&follower),
@@ -148,7 +148,7 @@ impl Process {
         let caught_up = |member: &BrokerId| {
             let remote = leading.remotes.get(member);
             remote.is_some_and(|remote| {
-                if self.slips(Slip::EqualEndLags) {
+                if self.has_mutant(Mutant::EqualEndLags) {
                     // Mutant: a follower that has every record still lags if it has not fetched recently (KAFKA-7152).
                     remote.last_caught_up == Some(self.now)
                 } else {
@@ -183,7 +183,7 @@ impl Process {
             recovered: true,
         };
         let committed = leading.isr.committed().to_vec();
-        if self.proposal.is_some() && !self.slips(Slip::ProposalNotAwaited) {
+        if self.proposal.is_some() && !self.has_mutant(Mutant::ProposalNotAwaited) {
             // An obsolete request is still in flight, so this change is not attempted and the confirmed ISR stays.
             // Mutant: `ProposalNotAwaited` sends a second request.
             return;
@@ -211,7 +211,7 @@ impl Process {
             _ if reply == Err(ErrorCode::StaleBrokerEpoch) => AlterReaction::SendAgain,
             Some(_) => on_alter_partition_reply(self.leader_epoch, self.partition_epoch, &reply),
             // Mutant: applies a response although metadata has already settled the change (KAFKA-12686).
-            None if self.slips(Slip::LateIsrReplyUsed) && reply.is_ok() => AlterReaction::Commit,
+            None if self.has_mutant(Mutant::LateIsrReplyUsed) && reply.is_ok() => AlterReaction::Commit,
             None => AlterReaction::Ignore,
         };
         match (reaction, reply, pending, sent) {
@@ -220,7 +220,7 @@ impl Process {
                 self.set_committed(altered.isr);
                 // A smaller ISR can let the high watermark rise without any further fetch.
                 // Mutant: `IsrReplyRaisesNothing` does not recompute it (KAFKA-13091).
-                if !self.slips(Slip::IsrReplyRaisesNothing) {
+                if !self.has_mutant(Mutant::IsrReplyRaisesNothing) {
                     self.raise_high_watermark();
                 }
             }
@@ -235,7 +235,7 @@ impl Process {
 
     /// Resends an `AlterPartition` request unchanged, with a new correlation id.
     pub(super) fn send_again(&mut self, sent: SentProposal) {
-        if self.slips(Slip::IsrChangeNotRetried) {
+        if self.has_mutant(Mutant::IsrChangeNotRetried) {
             // Mutant: never retries, so the change stays pending (KAFKA-14010).
             self.proposal = Some(sent);
             return;

@@ -29,7 +29,7 @@
 //! `role_change`, `leading`, `serving`, `following` and `future` handle its inputs. [`effects`] defines those inputs
 //! and the outputs. [`message`] and [`metadata`] define what brokers and the controller exchange.
 //!
-//! There is no clock, randomness or thread here. [`rules`] holds the differences between variants, and [`slip`] lists
+//! There is no clock, randomness or thread here. [`rules`] holds the differences between variants, and [`mutant`] lists
 //! the mutants.
 
 pub mod administration;
@@ -53,6 +53,7 @@ mod leading;
 mod list_offsets;
 pub mod message;
 pub mod metadata;
+pub mod mutant;
 pub mod names;
 pub mod observe;
 pub mod out_of_range;
@@ -64,7 +65,6 @@ pub mod remote_replica;
 mod role_change;
 pub mod rules;
 mod serving;
-pub mod slip;
 pub mod tiering;
 pub mod truncation;
 

@@ -8,8 +8,8 @@ use super::election::{ElectedFrom, ElectionKind, PartitionState, elect, target_e
 use super::error::ErrorCode;
 use super::high_watermark::effective_min_isr;
 use super::metadata::{BrokerRecord, MetadataRecord, PartitionRecord, Registrations};
+use super::mutant::Mutant;
 use super::names::{BrokerId, LeaderEpoch};
-use super::slip::Slip;
 
 /// The replica list with the reassignment in progress, if there is one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -88,7 +88,7 @@ impl Controller {
     pub(super) fn build(&self, change: &Change) -> Result<Option<ChangeRecord>, ErrorCode> {
         let (before, fixes) = (&self.state, &self.setup.rules.controller);
         // Mutant: `DirectoryClearsElr` builds the change of a directory as if the feature were off.
-        let forgets_elr = change.directory.is_some() && self.setup.rules.bugs.has(Slip::DirectoryClearsElr);
+        let forgets_elr = change.directory.is_some() && self.setup.rules.bugs.has(Mutant::DirectoryClearsElr);
         let has_elr =
             self.setup.elr && !forgets_elr || fixes.elr_drains && (before.isr.is_empty() || !before.elr.is_empty());
         let mut assignment = change.assignment.clone().unwrap_or_else(|| self.assignment());
@@ -150,7 +150,7 @@ impl Controller {
             if self.setup.rules.controller.reassigns_from_original { &without(adding, removing) } else { adding };
         // The added replicas must have caught up. If the replication factor falls, all that stay must be in sync too.
         // Mutant: requires that of every reassignment (KAFKA-19975).
-        let is_ready = if self.setup.rules.bugs.has(Slip::CompletionNeedsAll) {
+        let is_ready = if self.setup.rules.bugs.has(Mutant::CompletionNeedsAll) {
             are_in_new_isr(&new_replicas)
         } else {
             are_in_new_isr(added) && (removing.len() <= adding.len() || are_in_new_isr(&new_replicas))

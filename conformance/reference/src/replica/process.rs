@@ -19,12 +19,12 @@ use super::high_watermark::effective_min_isr;
 use super::isr::{IsrState, SentProposal};
 use super::message::{Content, Message};
 use super::metadata::Registrations;
+use super::mutant::Mutant;
 use super::names::{
     BrokerEpoch, BrokerId, Correlation, LagPeriod, LeaderEpoch, Node, Offset, PartitionEpoch, ProduceId,
 };
 use super::observe::{self, BrokerState};
 use super::remote_replica::RemoteReplica;
-use super::slip::Slip;
 use super::tiering::DroppedHistory;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
@@ -181,8 +181,8 @@ impl Process {
         }
     }
 
-    pub(super) fn slips(&self, slip: Slip) -> bool {
-        self.setup.rules.bugs.has(slip)
+    pub(super) fn has_mutant(&self, mutant: Mutant) -> bool {
+        self.setup.rules.bugs.has(mutant)
     }
 
     pub(super) fn send(&mut self, to: Node, content: Content) -> Correlation {

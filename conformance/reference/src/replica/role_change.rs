@@ -11,11 +11,11 @@ use super::error::ErrorCode;
 use super::fetcher::{FollowerLog, initial_entry};
 use super::isr::IsrState;
 use super::metadata::{MetadataRecord, PartitionRecord};
+use super::mutant::Mutant;
 use super::names::{BrokerId, LeaderEpoch, Offset, PartitionEpoch};
 use super::process::{Leading, Process, Role};
 use super::remote_replica::RemoteReplica;
 use super::rules::{EpochMark, PendingProposal, RemoteState, Truncation};
-use super::slip::Slip;
 use crate::storage::log_error::LogError;
 
 impl Process {
@@ -34,12 +34,12 @@ impl Process {
         let Some((record, partition_epoch)) = last else { return Ok(()) };
         // Mutant: `RemovedReplicaKept` follows the new leader instead (KAFKA-13198).
         let is_removed = replicas.as_ref().is_some_and(|replicas| !replicas.contains(&self.setup.broker));
-        if is_removed && !self.slips(Slip::RemovedReplicaKept) {
+        if is_removed && !self.has_mutant(Mutant::RemovedReplicaKept) {
             return self.delete_replica(partition_epoch);
         }
         // An `AlterPartition` response can overtake metadata, so this state may already be outdated.
         // Mutant: `OldMetadataApplied` returns to the outdated state.
-        if partition_epoch < self.partition_epoch && !self.slips(Slip::OldMetadataApplied) {
+        if partition_epoch < self.partition_epoch && !self.has_mutant(Mutant::OldMetadataApplied) {
             return Ok(());
         }
         self.removed_at = None;
@@ -49,7 +49,7 @@ impl Process {
         let later_epoch = record.leader_epoch > self.leader_epoch;
         if record.leader == Some(self.setup.broker) {
             self.make_leader(record, partition_epoch)?;
-        } else if self.leading().is_some() && self.slips(Slip::LeaderKeepsRole) {
+        } else if self.leading().is_some() && self.has_mutant(Mutant::LeaderKeepsRole) {
             // Mutant: the deposed leader accepts writes in its successor's epoch.
             (self.leader_epoch, self.partition_epoch) = (record.leader_epoch, partition_epoch);
         } else {
@@ -109,13 +109,13 @@ impl Process {
         }
         let keeps = was_leader && self.keeps_remote_state(epoch);
         // Mutant: `SameEpochResetsRemotes` forgets the followers' positions without a new epoch (KAFKA-13790).
-        let keeps = keeps && (later_epoch || !self.slips(Slip::SameEpochResetsRemotes));
-        let resets = later_epoch || self.slips(Slip::SameEpochResetsRemotes);
+        let keeps = keeps && (later_epoch || !self.has_mutant(Mutant::SameEpochResetsRemotes));
+        let resets = later_epoch || self.has_mutant(Mutant::SameEpochResetsRemotes);
         let others = self.setup.replicas.iter().copied().filter(|replica| *replica != self.setup.broker);
         let remotes = others.map(|replica| {
             let remote = known.get(&replica).copied().unwrap_or_default();
             // Mutant: `LagTimeNotRestarted` treats ISR members like the other followers.
-            let in_isr = record.isr.contains(&replica) && !self.slips(Slip::LagTimeNotRestarted);
+            let in_isr = record.isr.contains(&replica) && !self.has_mutant(Mutant::LagTimeNotRestarted);
             let remote = match (resets, keeps) {
                 (false, _) => remote,
                 (true, true) => remote.same_leader(in_isr, self.now, epoch_start),
@@ -136,7 +136,7 @@ impl Process {
 
     fn marks_epoch(&self) -> bool {
         // Mutant: `EpochNotMarked` caches the epoch only with its first record (KAFKA-7415).
-        self.setup.rules.epoch_mark == EpochMark::AtElection && !self.slips(Slip::EpochNotMarked)
+        self.setup.rules.epoch_mark == EpochMark::AtElection && !self.has_mutant(Mutant::EpochNotMarked)
     }
 
     /// Returns true if a broker that was already the leader keeps its followers' positions in `epoch`.
@@ -167,7 +167,7 @@ impl Process {
         // Fail the waiting `acks=all` requests. The new leader may lack their records, so a later high watermark must
         // not acknowledge them.
         // Mutant: `PendingSurvivesDemotion` keeps the requests waiting.
-        if !self.slips(Slip::PendingSurvivesDemotion) {
+        if !self.has_mutant(Mutant::PendingSurvivesDemotion) {
             self.fail_produces();
         }
         let same_leader = record.leader.is_some() && record.leader == old_leader;
@@ -188,7 +188,7 @@ impl Process {
     fn follows_only_new_leader(&self) -> bool {
         // Before KIP-101, a follower truncated only when a different broker became the leader.
         // Mutant: `FollowsOnlyNewLeader` restores that rule (KAFKA-7164).
-        self.setup.rules.truncation == Truncation::HighWatermark || self.slips(Slip::FollowsOnlyNewLeader)
+        self.setup.rules.truncation == Truncation::HighWatermark || self.has_mutant(Mutant::FollowsOnlyNewLeader)
     }
 
     /// Keeps fetching from the same leader in its new epoch without truncating, as before KAFKA-7164.

@@ -10,13 +10,13 @@ use super::message::{
     Content, EpochRequest, EpochRequestVersion, FetchReply, FetchRequest, Fetched, ListOffsetsRequest, ListedOffset,
     Message, OffsetSpec,
 };
+use super::mutant::Mutant;
 use super::names::{Correlation, LeaderEpoch, Node, Offset, ProduceId};
 use super::observe::read_to;
 use super::process::{PendingProduce, Process, Role};
 use super::produce::{Acks, check_produce};
 use super::records;
 use super::rules::{Fencing, Truncation};
-use super::slip::Slip;
 use crate::storage::batch_builder::{BatchBuilder, BatchHeader};
 use crate::storage::epoch_cache::EpochEnd;
 use crate::storage::log_append::Appended;
@@ -34,9 +34,9 @@ impl Process {
         }
         // Mutant: `RequestsNotFenced` skips the epoch check (KAFKA-6880), and `ZombieLeaderServes` accepts newer
         // epochs.
-        let compares = self.setup.rules.fencing == Fencing::CurrentEpoch && !self.slips(Slip::RequestsNotFenced);
+        let compares = self.setup.rules.fencing == Fencing::CurrentEpoch && !self.has_mutant(Mutant::RequestsNotFenced);
         let is_later = requested.is_some_and(|requested| requested > self.leader_epoch);
-        let is_ignored = !compares || is_later && self.slips(Slip::ZombieLeaderServes);
+        let is_ignored = !compares || is_later && self.has_mutant(Mutant::ZombieLeaderServes);
         let requested = if is_ignored { None } else { requested };
         let local =
             LocalReplica { leader_epoch: self.leader_epoch, is_leader: self.leading().is_some(), has_log: true };
@@ -54,16 +54,16 @@ impl Process {
         let counted = match &answer {
             Ok(_) if has_read => true,
             // Mutant: `DivergingFetchCounted` commits records that the follower lacks (KAFKA-13141).
-            Ok(_) => self.slips(Slip::DivergingFetchCounted),
+            Ok(_) => self.has_mutant(Mutant::DivergingFetchCounted),
             // Mutant: `FailedFetchCounted` records the offset of a rejected fetch (KAFKA-8400).
-            Err(_) => self.slips(Slip::FailedFetchCounted),
+            Err(_) => self.has_mutant(Mutant::FailedFetchCounted),
         };
         if let (true, Node::Broker(follower)) = (counted, message.from)
             && let Err(error) = self.count_fetch(follower, &request, leader_end, has_read)
         {
             answer = Err(error);
         }
-        if let (Ok(reply), true) = (&mut answer, self.slips(Slip::ReplyHasRaisedHighWatermark)) {
+        if let (Ok(reply), true) = (&mut answer, self.has_mutant(Mutant::ReplyHasRaisedHighWatermark)) {
             // Mutant: sends the high watermark as it is after this fetch has raised it, instead of the value at the
             // time of the read.
             reply.high_watermark = self.log.high_watermark();
@@ -146,13 +146,15 @@ impl Process {
         let is_future = cache.latest().is_some_and(|latest| epoch > latest);
         let end = match self.setup.rules.truncation {
             // Mutant: an epoch that we have not reached ends at our log end, instead of being undefined.
-            _ if is_future && self.slips(Slip::FutureEpochEndsAtLogEnd) => EpochEnd { epoch, end_offset: log_end },
+            _ if is_future && self.has_mutant(Mutant::FutureEpochEndsAtLogEnd) => {
+                EpochEnd { epoch, end_offset: log_end }
+            }
             Truncation::HighWatermark | Truncation::LeaderOffset => cache.end_offset_before_7415(epoch, log_end),
             Truncation::EpochExchange | Truncation::OnFetch => {
                 self.setup.rules.epoch_mark.end_offset(cache, epoch, log_end)
             }
         };
-        if self.slips(Slip::AnswerHasCurrentEpoch) && end.is_defined() {
+        if self.has_mutant(Mutant::AnswerHasCurrentEpoch) && end.is_defined() {
             // Mutant: reports the current leader epoch instead of the epoch that ends.
             return EpochEnd { epoch: self.leader_epoch, ..end };
         }
@@ -166,7 +168,7 @@ impl Process {
         }
         match self.check_request(request.current_leader_epoch, true) {
             // Mutant: responds although this broker is not the leader.
-            Err(ErrorCode::NotLeaderOrFollower) if self.slips(Slip::NonLeaderAnswersEpochEnd) => {}
+            Err(ErrorCode::NotLeaderOrFollower) if self.has_mutant(Mutant::NonLeaderAnswersEpochEnd) => {}
             checked => checked?,
         }
         let end = self.end_of_epoch(request.epoch);
@@ -240,7 +242,7 @@ impl Process {
     pub(super) fn produce(&mut self, id: ProduceId, values: &[Vec<u8>], acks: Acks) -> Result<(), LogError> {
         let committed = self.leading().map(|leading| leading.isr.committed().len());
         // Mutant: `MinIsrNotChecked` appends although the ISR is too small.
-        let min_isr = if self.slips(Slip::MinIsrNotChecked) { 0 } else { self.min_isr() };
+        let min_isr = if self.has_mutant(Mutant::MinIsrNotChecked) { 0 } else { self.min_isr() };
         if let Err(error) = check_produce(committed.is_some(), acks, committed.unwrap_or(0), min_isr) {
             self.effects.answer = if acks == Acks::None { None } else { Some(Answer::Refused(error)) };
             return Ok(());
@@ -277,7 +279,7 @@ impl Process {
         // Mutant: `AppendKeepsLastEpoch` continues the epoch of the previous leader.
         let inherited = self.log.epochs().cache().epoch_for_offset(Offset(end - 1));
         let epoch = match inherited {
-            Some(epoch) if self.slips(Slip::AppendKeepsLastEpoch) => epoch,
+            Some(epoch) if self.has_mutant(Mutant::AppendKeepsLastEpoch) => epoch,
             _ => self.leader_epoch,
         };
         self.log.append_as_leader(&batch, AppendOrigin::Client, epoch, Self::clock())

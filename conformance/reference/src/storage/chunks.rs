@@ -4,7 +4,7 @@
 use super::batch_reader::BatchReader;
 use super::error::{BatchError, Fault};
 use super::grouping::SourceSegment;
-use super::mutation::Mutation;
+use super::mutant::Mutant;
 use super::names::Offset;
 use super::round::{RoundError, RoundInput, RoundStorage};
 
@@ -26,7 +26,7 @@ impl Chunks {
             position,
             buffer: input.chunk_bytes.max(1),
             max_batch_bytes: input.max_batch_bytes,
-            refuses_large: input.rules.slips(Mutation::OversizedBatchFails),
+            refuses_large: input.rules.has_mutant(Mutant::OversizedBatchFails),
         }
     }
 

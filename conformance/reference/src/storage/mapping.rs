@@ -5,7 +5,7 @@ use super::batch_reader::{BatchReader, LogBatch};
 use super::chunks::Chunks;
 use super::error::BatchError;
 use super::grouping::SourceSegment;
-use super::mutation::Mutation;
+use super::mutant::Mutant;
 use super::names::Offset;
 use super::offset_map::OffsetMap;
 use super::round::{Progress, RoundError, RoundInput, RoundStorage, aborted_from};
@@ -34,7 +34,7 @@ pub(super) fn build<S: RoundStorage>(
         IndexFilter::FirstDirty => input.first_dirty,
     };
     let aborted = aborted_from(storage, &all, start, from, input.upper_bound)?;
-    if !input.rules.slips(Mutation::AbortedUnknown) {
+    if !input.rules.has_mutant(Mutant::AbortedUnknown) {
         mapping.tracker.add(aborted);
     }
     for (index, segment) in dirty.iter().enumerate() {
@@ -42,7 +42,7 @@ pub(super) fn build<S: RoundStorage>(
         let end = dirty.get(index + 1).map_or(input.upper_bound, |next| next.base);
         if mapping.segment(storage, segment, end)? {
             // Mutant: fails when the offset map is full, instead of cleaning only the range that the map covers.
-            if input.rules.slips(Mutation::FullMapFails) {
+            if input.rules.has_mutant(Mutant::FullMapFails) {
                 return Err(RoundError::MapFull(segment.base));
             }
             break;
@@ -80,7 +80,7 @@ impl Mapping<'_> {
         }
         // The offset gap between the last batch and the next segment has no records, so the offset map covers it too.
         // Otherwise the first dirty offset would stall there (KAFKA-8764).
-        if !self.input.rules.slips(Mutation::GapHoldsFirstDirtyBack) {
+        if !self.input.rules.has_mutant(Mutant::GapHoldsFirstDirtyBack) {
             self.mapped = Some(Offset(end.0.saturating_sub(1)));
         }
         Ok(false)
@@ -95,7 +95,7 @@ impl Mapping<'_> {
             if self.batch(&batch).map_err(|error| error.within(position))? {
                 // Mutant: claims that the offset map covers the whole batch, although some of the batch's keys did not
                 // fit.
-                if self.input.rules.slips(Mutation::FullMapCoversItsBatch) {
+                if self.input.rules.has_mutant(Mutant::FullMapCoversItsBatch) {
                     self.mapped = Some(batch.last_offset());
                 }
                 return Ok(true);
@@ -111,8 +111,8 @@ impl Mapping<'_> {
         // Control records and aborted data must not supersede committed records, so only mutants add them to the offset
         // map.
         let is_mapped = match (batch.is_control(), can_discard) {
-            (true, _) => self.input.rules.slips(Mutation::ControlRecordsKeyed),
-            (false, aborted) => !aborted || self.input.rules.slips(Mutation::AbortedRecordsMapped),
+            (true, _) => self.input.rules.has_mutant(Mutant::ControlRecordsKeyed),
+            (false, aborted) => !aborted || self.input.rules.has_mutant(Mutant::AbortedRecordsMapped),
         };
         if !is_mapped {
             return Ok(false);
@@ -121,12 +121,12 @@ impl Mapping<'_> {
         for record in unpacked.records()? {
             let Some(key) = record.key else { continue };
             if record.offset < self.input.first_dirty
-                || (record.value.is_none() && self.input.rules.slips(Mutation::TombstonesNotMapped))
+                || (record.value.is_none() && self.input.rules.has_mutant(Mutant::TombstonesNotMapped))
             {
                 continue;
             }
             // A full offset map accepts no further record, even one whose key it already has.
-            let takes_it = self.input.rules.slips(Mutation::FullMapTakesKnownKeys) && self.map.get(key).is_some();
+            let takes_it = self.input.rules.has_mutant(Mutant::FullMapTakesKnownKeys) && self.map.get(key).is_some();
             if self.map.is_full() && !takes_it {
                 return Ok(true);
             }

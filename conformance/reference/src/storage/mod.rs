@@ -11,7 +11,7 @@
 //! | 1.5 decoding errors | [`error`] |
 //! | splitting a buffer into batches | [`batch_reader`] |
 //! | message formats v0 and v1 | [`legacy`] |
-//! | 0.1, 5.1, 5.3 differences between releases, and mutants | [`rules`], [`mutation`] |
+//! | 0.1, 5.1, 5.3 differences between releases, and mutants | [`rules`], [`mutant`] |
 //! | 1.7, 1.8 writing the retained records | [`rebuild`] |
 //! | 2.6 cleaning one batch | [`filter`] |
 //! | 2.3 to 2.7 a cleaning round | [`round`], `chunks` |
@@ -54,7 +54,7 @@ pub mod filter;
 pub mod grouping;
 pub mod legacy;
 mod mapping;
-pub mod mutation;
+pub mod mutant;
 pub mod names;
 pub mod offset_map;
 pub mod rebuild;

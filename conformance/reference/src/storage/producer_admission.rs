@@ -17,7 +17,7 @@ use super::batch::RecordBatch;
 use super::log::Log;
 use super::log_append::Appended;
 use super::log_error::AppendError;
-use super::mutation::Mutation;
+use super::mutant::Mutant;
 use super::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::producer_append::TransactionProtocol;
 use super::producer_entry::ProducerEntry;
@@ -101,12 +101,12 @@ impl Log {
     /// Returns the original offsets if `batch` repeats one of its producer's last five batches
     /// (`ProducerStateEntry#findDuplicateBatch`).
     pub(super) fn find_duplicate(&self, batch: &RecordBatch<'_>) -> Option<Appended> {
-        let slips = |mutation| self.rules().slips(mutation);
+        let has_mutant = |mutant| self.rules().has_mutant(mutant);
         let entry = self.producers.producers().get(&batch.producer_id())?;
-        let epoch = if slips(Mutation::DuplicateIgnoresEpoch) { entry.epoch } else { batch.producer_epoch() };
+        let epoch = if has_mutant(Mutant::DuplicateIgnoresEpoch) { entry.epoch } else { batch.producer_epoch() };
         let found = entry.find_duplicate(epoch, batch.base_sequence(), batch.last_sequence())?;
-        if slips(Mutation::DuplicatesNotDetected)
-            || (slips(Mutation::OnlyLastBatchRemembered) && entry.batches.back() != Some(&found))
+        if has_mutant(Mutant::DuplicatesNotDetected)
+            || (has_mutant(Mutant::OnlyLastBatchRemembered) && entry.batches.back() != Some(&found))
         {
             return None;
         }
@@ -116,7 +116,7 @@ impl Log {
     /// Checks a client's batch against the pending verifications and the rules for a first batch. Without a `guard`,
     /// verification is turned off.
     pub(super) fn admit(&self, batch: &RecordBatch<'_>, guard: Option<Guard>) -> Result<(), AppendError> {
-        let slips = |mutation| self.rules().slips(mutation);
+        let has_mutant = |mutant| self.rules().has_mutant(mutant);
         let (producer, epoch, sequence) = (batch.producer_id(), batch.producer_epoch(), batch.base_sequence());
         let unknown = ProducerEntry::empty(producer);
         let entry = self.producers.producers().get(&producer).unwrap_or(&unknown);
@@ -129,7 +129,7 @@ impl Log {
             && !entry.is_in_transaction(epoch)
             && let Some(guard) = guard
             && pending.is_none_or(|pending| pending.guard != guard)
-            && !slips(Mutation::LateWriteAccepted)
+            && !has_mutant(Mutant::LateWriteAccepted)
         {
             return Err(AppendError::Unverified { producer });
         }
@@ -137,16 +137,16 @@ impl Log {
         // A log that never held a record cannot have lost the producer's earlier batches (KAFKA-15591).
         let is_new_log = self.rules.new_log_starts_at_zero
             && self.next_offset == Offset(0)
-            && !slips(Mutation::NewLogTakesAnySequence);
+            && !has_mutant(Mutant::NewLogTakesAnySequence);
         // Under protocol 2, each transaction has a new epoch and so starts at 0 (KAFKA-18202).
         let is_new_epoch = pending.is_some_and(|pending| pending.protocol == TransactionProtocol::Two)
-            && !slips(Mutation::NewTransactionTakesAnySequence);
+            && !has_mutant(Mutant::NewTransactionTakesAnySequence);
         let must_be_first = is_unknown && (is_new_log || is_new_epoch);
         // A batch must not overtake an earlier one that waits for the coordinator. Kafka also applies this to a known
         // producer, whose sequence numbers already prevent it. A verified retry then blocks the producer's next batch.
         let overtakes = pending.is_some_and(|pending| sequence > pending.lowest_sequence)
             && (is_unknown || !self.rules.retry_blocks_no_batch)
-            && !slips(Mutation::BatchOvertakesVerification);
+            && !has_mutant(Mutant::BatchOvertakesVerification);
         if overtakes || (must_be_first && sequence != Sequence(0)) {
             return Err(AppendError::OutOfOrderSequence { producer, given: sequence, last: entry.last_sequence() });
         }

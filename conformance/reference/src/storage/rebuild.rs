@@ -9,7 +9,7 @@ use super::batch_reader::LogBatch;
 use super::compression::Compression;
 use super::error::{BatchError, Fault};
 use super::legacy::{self, LegacyBatch};
-use super::mutation::Mutation;
+use super::mutant::Mutant;
 use super::names::{Millis, Offset};
 use super::record_view::RecordView;
 use super::retention::Output;
@@ -73,21 +73,22 @@ pub(crate) fn rebuild(
 ) -> Result<Vec<u8>, BatchError> {
     // Mutant: stores the delete horizon as the base timestamp but keeps the old timestamp deltas, so the records'
     // timestamps shift.
-    if let (Some(horizon), true) = (horizon, rules.slips(Mutation::DeltasKeptWhenStamped)) {
+    if let (Some(horizon), true) = (horizon, rules.has_mutant(Mutant::DeltasKeptWhenStamped)) {
         for record in &mut retained {
             let delta = record.timestamp.0.wrapping_sub(batch.base_timestamp().0);
             record.timestamp = horizon.wrapping_add(Millis(delta));
         }
     }
     // Mutant: closes the gaps that the removed records leave.
-    if rules.slips(Mutation::RecordsRenumbered) {
+    if rules.has_mutant(Mutant::RecordsRenumbered) {
         for (offset, record) in (batch.base_offset().0..).zip(&mut retained) {
             record.offset = Offset(offset);
         }
     }
-    let keeps_max = batch.timestamp_type() == TimestampType::LogAppendTime || rules.slips(Mutation::MaxTimestampKept);
+    let keeps_max =
+        batch.timestamp_type() == TimestampType::LogAppendTime || rules.has_mutant(Mutant::MaxTimestampKept);
     let mut builder = BatchBuilder::new(batch.header()?).delete_horizon(horizon);
-    if !rules.slips(Mutation::LastOffsetRecomputed) {
+    if !rules.has_mutant(Mutant::LastOffsetRecomputed) {
         builder = builder.last_offset(batch.last_offset());
     }
     if keeps_max {

@@ -15,7 +15,7 @@
 
 use super::log::Log;
 use super::log_error::LogError;
-use super::mutation::Mutation;
+use super::mutant::Mutant;
 use super::names::{Millis, Offset};
 use super::segment::Segment;
 use super::segment_files::FileStage;
@@ -36,7 +36,7 @@ impl Log {
         let base = cleaned.base();
         let mut old: Vec<_> = old.to_vec();
         // Mutant: deletes the newest segment first, so a crash can keep an old value while its tombstone is gone.
-        if self.rules().slips(Mutation::OldFilesDeletedLastFirst) {
+        if self.rules().has_mutant(Mutant::OldFilesDeletedLastFirst) {
             old.reverse();
         }
         for offset in &old {

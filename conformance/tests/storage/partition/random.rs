@@ -7,7 +7,7 @@
 //! such restrictions.
 
 use fencepost_reference::storage::memory_fs::Loss;
-use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::producer_append::TransactionProtocol;
 use fencepost_reference::storage::rules::{Rules, Stamping};
 use proptest::prelude::*;
@@ -149,18 +149,18 @@ fn breaks(rules: Rules, ample_map: bool, property: &str) -> bool {
 #[test]
 #[ignore = "runs in the regression run"]
 fn some_mutant_or_known_bug_violates_each_of_these_properties() {
-    let slip = |mutation| Rules::repaired().with(mutation);
+    let planted = |mutant| Rules::repaired().with(mutant);
     let files = Rules::kafka_3_0();
     for (rules, ample_map, property) in [
-        (slip(Mutation::CleansAboveHighWatermark), false, "S12:"),
+        (planted(Mutant::CleansAboveHighWatermark), false, "S12:"),
         (Rules::kafka_4_4(), false, "S14:"),
-        (slip(Mutation::LastDataOfProducerDropped), false, "S16:"),
+        (planted(Mutant::LastDataOfProducerDropped), false, "S16:"),
         // Plant this mutant in Kafka's rules. The fixed variant sets delete horizons only in the clean part of the log,
         // which is empty after a lost checkpoint, so it would hide the mutant.
-        (Rules::kafka_4_4().with(Mutation::HorizonRenewed), true, "S18:"),
+        (Rules::kafka_4_4().with(Mutant::HorizonRenewed), true, "S18:"),
         (files, true, "L1, L2, L4:"),
-        (slip(Mutation::AbortedRecordsKept), false, "L3:"),
-        (slip(Mutation::GapHoldsFirstDirtyBack), false, "L5:"),
+        (planted(Mutant::AbortedRecordsKept), false, "L3:"),
+        (planted(Mutant::GapHoldsFirstDirtyBack), false, "L5:"),
     ] {
         assert!(breaks(rules, ample_map, property), "{property} {rules:?}");
     }
@@ -240,8 +240,8 @@ fn the_log_end_offset_is_lost_if_the_last_batch_leaves_no_header() {
         // Nothing is dirty, so only a lost checkpoint triggers another round.
         Op::CleanTwice { map: 1 },
     ];
-    let slip = Rules::kafka_4_4().with(Mutation::LastBatchNotKept);
-    for (rules, lost) in [(slip, true), (Rules::kafka_4_4(), false)] {
+    let mutant = Rules::kafka_4_4().with(Mutant::LastBatchNotKept);
+    for (rules, lost) in [(mutant, true), (Rules::kafka_4_4(), false)] {
         let mut lived = Life::new(Mode { rules, protocol: TransactionProtocol::Two, ample_map: true });
         let told: Vec<_> = life.iter().filter_map(|op| lived.run(op).err()).collect();
         assert_eq!(told.iter().any(|told| told.contains("S17:")), lost, "{told:?}");

@@ -1,7 +1,7 @@
 //! Crashes a round at each of its file operations, and checks that the log keeps working.
 
 use fencepost_reference::storage::memory_fs::Loss;
-use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::producer_append::TransactionProtocol;
 use fencepost_reference::storage::rules::Rules;
 
@@ -144,7 +144,7 @@ fn the_old_segments_that_survive_a_crash_are_a_suffix_of_their_group() {
     };
     let rules = Rules::kafka_4_4();
     assert_eq!(broken(rules), [""; 0]);
-    let slip = Rules::kafka_4_4().with(Mutation::OldFilesDeletedLastFirst);
-    let told = broken(slip);
+    let mutant = Rules::kafka_4_4().with(Mutant::OldFilesDeletedLastFirst);
+    let told = broken(mutant);
     assert!(told.iter().any(|told| told.starts_with("S15")), "{told:?}");
 }

@@ -5,7 +5,7 @@ mod history;
 mod log;
 mod map;
 mod markers;
-mod mutations;
+mod mutants;
 mod properties;
 mod recopy;
 mod transactions;

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::rules::{LastOfRound, Rules, Stamping};
 use proptest::prelude::*;
 
@@ -77,32 +77,32 @@ fn the_walks_find_n1_and_with_transactions_n2() {
 fn some_mutant_violates_each_of_these_properties() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
-    for (mutation, property) in [
-        (Mutation::AbortedRecordsMapped, "S1"),
-        (Mutation::HorizonLostInRebuild, "S5"),
-        (Mutation::AbortedDataStamped, "S6"),
-        (Mutation::MarkerNotStamped, "S7"),
-        (Mutation::UnstampedTombstoneDropped, "S7"),
-        (Mutation::TrackerPerGroup, "S8"),
-        (Mutation::EmptyBatchesAreNoData, "S8"),
-        (Mutation::AbortedEntryDropped, "S8"),
-        (Mutation::AbortedListEndsAtMapped, "S9"),
-        (Mutation::ChunkFilteredTwice, "S11"),
-        (Mutation::TombstonesNotMapped, "S13"),
-        (Mutation::FullMapCoversItsBatch, "S13"),
-        (Mutation::LastDataOfProducerDropped, "S16"),
-        (Mutation::AbortedRecordsKept, "L3"),
-        (Mutation::ControlRecordsKeyed, "L1, L2, L4"),
-        (Mutation::EmptyHeadersNotCounted, "the round fails"),
+    for (mutant, property) in [
+        (Mutant::AbortedRecordsMapped, "S1"),
+        (Mutant::HorizonLostInRebuild, "S5"),
+        (Mutant::AbortedDataStamped, "S6"),
+        (Mutant::MarkerNotStamped, "S7"),
+        (Mutant::UnstampedTombstoneDropped, "S7"),
+        (Mutant::TrackerPerGroup, "S8"),
+        (Mutant::EmptyBatchesAreNoData, "S8"),
+        (Mutant::AbortedEntryDropped, "S8"),
+        (Mutant::AbortedListEndsAtMapped, "S9"),
+        (Mutant::ChunkFilteredTwice, "S11"),
+        (Mutant::TombstonesNotMapped, "S13"),
+        (Mutant::FullMapCoversItsBatch, "S13"),
+        (Mutant::LastDataOfProducerDropped, "S16"),
+        (Mutant::AbortedRecordsKept, "L3"),
+        (Mutant::ControlRecordsKeyed, "L1, L2, L4"),
+        (Mutant::EmptyHeadersNotCounted, "the round fails"),
     ] {
         let mut runner = TestRunner::deterministic();
         let seen = (0..400).any(|index| {
             let steps = steps().new_tree(&mut runner).unwrap().current();
-            let rules = Rules::repaired().with(mutation);
+            let rules = Rules::repaired().with(mutant);
             let setting = Setting { rules, map: 2, raises_epoch: index % 2 == 0, transactions: true };
             walk(setting, &steps).is_err_and(|broken| broken.split(':').next() == Some(property))
         });
-        assert!(seen, "{mutation} does not break {property}");
+        assert!(seen, "{mutant} does not break {property}");
     }
     // Without an empty batch at its end, the log loses its end offset (KAFKA-17076). Set the delete horizon as soon as
     // the tombstone is in the offset map, because the fixed variant would need one more cleaning round.

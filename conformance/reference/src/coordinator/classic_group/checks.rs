@@ -4,7 +4,7 @@ use super::group::{Group, Phase};
 use crate::bugs::Bugs;
 use crate::coordinator::commit_check::CommitCall;
 use crate::coordinator::error::ErrorCode;
-use crate::coordinator::mutation::Mutation;
+use crate::coordinator::mutant::Mutant;
 use crate::coordinator::names::{Epoch, InstanceId, MemberId};
 
 impl Group {
@@ -33,35 +33,35 @@ impl Group {
     }
 
     /// Kafka's `ClassicGroup#validateOffsetCommit`. The coordinator cannot read assignments, so it checks no partition.
-    pub(crate) fn check_commit(&self, bugs: Bugs<Mutation>, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
+    pub(crate) fn check_commit(&self, bugs: Bugs<Mutant>, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
         let has_generation = call.epoch >= Epoch::JOIN;
         // An empty group has no owner to protect, so an administrator or a consumer with manual assignment may commit.
         if !has_generation && self.phase == Phase::Empty {
             return Ok(());
         }
-        if call.transactional && bugs.has(Mutation::ClassicTransactionNotChecked) {
+        if call.transactional && bugs.has(Mutant::ClassicTransactionNotChecked) {
             return Ok(());
         }
-        if bugs.has(Mutation::ClassicPartialChecks) {
+        if bugs.has(Mutant::ClassicPartialChecks) {
             self.check_given_ids(call)?;
         } else if has_generation || !call.member_id.is_empty() || call.instance_id.is_some() {
             match self.check_member(call.member_id, call.instance_id) {
-                Err(ErrorCode::UnknownMemberId) if bugs.has(Mutation::ClassicMemberNotChecked) => {}
-                Err(ErrorCode::FencedInstanceId) if bugs.has(Mutation::ClassicInstanceNotChecked) => {}
+                Err(ErrorCode::UnknownMemberId) if bugs.has(Mutant::ClassicMemberNotChecked) => {}
+                Err(ErrorCode::FencedInstanceId) if bugs.has(Mutant::ClassicInstanceNotChecked) => {}
                 checked => checked?,
             }
-            if !bugs.has(Mutation::ClassicGenerationNotChecked) {
+            if !bugs.has(Mutant::ClassicGenerationNotChecked) {
                 self.check_generation(call.epoch)?;
             }
-        } else if !call.transactional && !bugs.has(Mutation::ClassicAnonymousCommit) {
+        } else if !call.transactional && !bugs.has(Mutant::ClassicAnonymousCommit) {
             // Only a producer from before KIP-447 has a reason to commit for a live group without naming a member.
             return Err(ErrorCode::UnknownMemberId);
         }
         let is_rebalancing = match self.phase {
             // The member has the new generation but not its assignment, so it may commit a partition that has moved.
-            Phase::CompletingRebalance => !bugs.has(Mutation::ClassicCommitWhileCompleting),
+            Phase::CompletingRebalance => !bugs.has(Mutant::ClassicCommitWhileCompleting),
             // The members still own their partitions, and commit them before they rejoin.
-            Phase::PreparingRebalance => bugs.has(Mutation::ClassicCommitRefusedWhilePreparing),
+            Phase::PreparingRebalance => bugs.has(Mutant::ClassicCommitRefusedWhilePreparing),
             Phase::Empty | Phase::Stable => false,
         };
         // Kafka does not apply this check to a transactional commit.

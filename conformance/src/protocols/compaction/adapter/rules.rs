@@ -9,7 +9,7 @@ use fencepost_fixtures::variants::{
 };
 use fencepost_reference::bugs::Bugs;
 use fencepost_reference::storage::leader_epoch_checkpoint::EpochAssignment;
-use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::rules as reference;
 use serde::Deserialize;
 
@@ -36,10 +36,10 @@ struct Table {
 }
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRules, Unavailable> {
+pub(super) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<ReplicaRules, Unavailable> {
     static DESIGNS: Designs<Table> = Designs::new(Protocol::Compaction);
     let Table { shared, own } = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
-    let log = of_log(&shared, own, checked_bugs(variant, slip)?);
+    let log = of_log(&shared, own, checked_bugs(variant, mutant)?);
     Ok(ReplicaRules { log, waits_for_replicas: shared.removal == RemovalRule::Replicated })
 }
 
@@ -54,7 +54,7 @@ fn removal(rule: HorizonRule) -> reference::Removal {
 }
 
 /// `first_log` is left out: it chooses between two logs, and a trace has only one.
-fn of_log(rules: &CompactionRules, own: LogRules, bugs: Bugs<Mutation>) -> reference::Rules {
+fn of_log(rules: &CompactionRules, own: LogRules, bugs: Bugs<Mutant>) -> reference::Rules {
     let last_of_round =
         same_names!(rules.last_of_round, LastOfRound => reference::LastOfRound: Off, UpperBound, HighWatermark);
     reference::Rules {

@@ -15,7 +15,7 @@ use crate::protocols::same_names;
 const DEFAULT: &str = "strict";
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
+pub(crate) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<reference::Rules, Unavailable> {
     static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
     let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     Ok(reference::Rules {
@@ -37,7 +37,7 @@ pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference:
             EndOffset, FirstLargerEpoch, Timestamp, Earliest, Latest),
         undefined: same_names!(rules.undefined, UndefinedAnswer => reference::UndefinedAnswer: Truncated, CannotTell),
         classic_seek: rules.classic_seek,
-        bugs: checked_bugs(variant, slip)?,
+        bugs: checked_bugs(variant, mutant)?,
     })
 }
 

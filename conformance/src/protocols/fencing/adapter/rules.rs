@@ -29,9 +29,9 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
 }
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
+pub(crate) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<Rules, Unavailable> {
     let rules = rules_of(find(variant)?);
-    Ok(Rules { bugs: checked_bugs(variant, slip)?, ..rules })
+    Ok(Rules { bugs: checked_bugs(variant, mutant)?, ..rules })
 }
 
 /// The rules after a fail-over from a coordinator with the rules `now` to the variant `next`. That names only a line of

@@ -42,10 +42,10 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
 }
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
+pub(super) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<reference::Rules, Unavailable> {
     let mut rules = of_table(&find(variant)?);
-    rules.bugs = checked_bugs(variant, slip.filter(|name| name.parse::<TierBug>().is_err()))?;
-    rules.tiering.bugs = bugs(variant, slip);
+    rules.bugs = checked_bugs(variant, mutant.filter(|name| name.parse::<TierBug>().is_err()))?;
+    rules.tiering.bugs = bugs(variant, mutant);
     Ok(rules)
 }
 

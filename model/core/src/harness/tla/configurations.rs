@@ -9,7 +9,7 @@ use crate::engine::scene::{Harm, Scene};
 use crate::protocols::tla::base::Constants;
 use crate::protocols::tla::module::{Module, Tla};
 use crate::protocols::tla::state::State;
-use crate::protocols::tla::variants::{self, Mutation, Replication, Step, Variant};
+use crate::protocols::tla::variants::{self, Mutant, Replication, Step, Variant};
 use crate::protocols::tla::{display, invariants};
 
 impl Variant {
@@ -29,7 +29,7 @@ impl Variant {
     }
 }
 
-impl Mutation {
+impl Mutant {
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::None => "",
@@ -52,43 +52,43 @@ type Numbers = [u8; 4];
 
 fn configuration(
     tier: Tier,
-    (variant, mutation): (Variant, Mutation),
+    (variant, mutant): (Variant, Mutant),
     numbers: Numbers,
     reason: &'static str,
 ) -> Configuration<Tla<Replication>> {
     let [replicas, log_size, max_records, max_leader_epoch] = numbers;
-    let (of, plus) = (variant.name(), mutation.name());
+    let (of, plus) = (variant.name(), mutant.name());
     let constants = Constants { replicas, log_size, max_records, max_leader_epoch };
     Configuration {
         name: format!("replication/tla-parity/{of}{plus}/{replicas}-{log_size}-{max_records}-{max_leader_epoch}"),
         tier,
         reason,
         walks: None,
-        protocol: Tla::new(Replication { variant, mutation, constants }),
+        protocol: Tla::new(Replication { variant, mutant, constants }),
     }
 }
 
 fn configurations() -> Vec<Configuration<Tla<Replication>>> {
-    use Mutation::{ClampedTruncation, EarlyExpansion, UnfencedTruncation};
+    use Mutant::{ClampedTruncation, EarlyExpansion, UnfencedTruncation};
     use Tier::{Full, Smoke};
     use Variant::{HighWatermark, Kip101, Kip279, Kip320, Kip320FirstTry};
     let mut list = Vec::new();
     let mut add = |tier, variant, numbers: &[Numbers], reason| {
         list.extend(numbers.iter().map(|numbers| configuration(tier, variant, *numbers, reason)));
     };
-    add(Smoke, (HighWatermark, Mutation::None), &[[2, 2, 1, 1]], SMALLEST);
+    add(Smoke, (HighWatermark, Mutant::None), &[[2, 2, 1, 1]], SMALLEST);
     for variant in Variant::ALL {
-        let plain = (variant, Mutation::None);
+        let plain = (variant, Mutant::None);
         add(Smoke, plain, &[[2, 2, 2, 2]], TWO);
         add(Smoke, plain, &[[3, 2, 1, 1]], SMALLEST);
         add(Smoke, plain, &[[3, 2, 1, 2]], SAME);
     }
-    add(Full, (Kip101, Mutation::None), &[[2, 2, 1, 3]], SMALLEST);
-    add(Full, (Kip320FirstTry, Mutation::None), &[[2, 3, 3, 3]], GROWING);
+    add(Full, (Kip101, Mutant::None), &[[2, 2, 1, 3]], SMALLEST);
+    add(Full, (Kip320FirstTry, Mutant::None), &[[2, 3, 3, 3]], GROWING);
     for variant in [Kip279, Kip320] {
-        add(Full, (variant, Mutation::None), &[[2, 2, 2, 3], [2, 3, 3, 3], [3, 2, 2, 2]], GROWING);
+        add(Full, (variant, Mutant::None), &[[2, 2, 2, 3], [2, 3, 3, 3], [3, 2, 2, 2]], GROWING);
     }
-    add(Full, (Kip320, Mutation::None), &[[3, 2, 1, 3], [3, 3, 3, 2]], GROWING);
+    add(Full, (Kip320, Mutant::None), &[[3, 2, 1, 3], [3, 3, 3, 2]], GROWING);
     add(Smoke, (Kip320, EarlyExpansion), &[[3, 2, 1, 1]], MUTATED);
     add(Full, (Kip320, UnfencedTruncation), &[[3, 2, 1, 1], [3, 2, 1, 2], [3, 2, 1, 3], [3, 2, 2, 2]], MUTATED);
     add(Smoke, (Kip101, ClampedTruncation), &[[2, 2, 2, 2]], NO_DIFFERENCE);

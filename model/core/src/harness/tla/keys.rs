@@ -10,7 +10,7 @@ use crate::protocols::tla::async_isr::AsyncIsr;
 use crate::protocols::tla::base::Constants;
 use crate::protocols::tla::module::Tla;
 use crate::protocols::tla::state::ROOM;
-use crate::protocols::tla::variants::{self, Mutation, Replication};
+use crate::protocols::tla::variants::{self, Mutant, Replication};
 
 /// An empty set of rules: unlike the other models, a TLA+ module has no rules that users can change separately.
 #[derive(Clone, Deserialize, JsonSchema)]
@@ -22,7 +22,7 @@ fn module(name: &'static str) -> Variant {
 
 impl Tunable for Tla<Replication> {
     type Bounds = Constants;
-    type Mutant = Mutation;
+    type Mutant = Mutant;
     type Rules = NoRules;
 
     const FIXED: &'static str = variants::Variant::Kip320.name();
@@ -31,15 +31,12 @@ impl Tunable for Tla<Replication> {
         variants::Variant::ALL.map(|variant| module(variant.name())).into()
     }
 
-    fn mutants() -> Vec<(Mutation, String, &'static str)> {
+    fn mutants() -> Vec<(Mutant, String, &'static str)> {
         let mutants = [
-            (Mutation::None, ""),
-            (Mutation::UnfencedTruncation, "For kip-320: a follower truncates without checking the leader's epoch."),
-            (
-                Mutation::EarlyExpansion,
-                "For kip-320: the ISR grows before the high watermark is in the leader's epoch.",
-            ),
-            (Mutation::ClampedTruncation, "For kip-101: the truncation offset is limited to the log end, as in Kafka."),
+            (Mutant::None, ""),
+            (Mutant::UnfencedTruncation, "For kip-320: a follower truncates without checking the leader's epoch."),
+            (Mutant::EarlyExpansion, "For kip-320: the ISR grows before the high watermark is in the leader's epoch."),
+            (Mutant::ClampedTruncation, "For kip-101: the truncation offset is limited to the log end, as in Kafka."),
         ];
         mutants.map(|(mutant, summary)| (mutant, mutant.name().trim_start_matches('+').to_owned(), summary)).into()
     }
@@ -57,10 +54,10 @@ impl Tunable for Tla<Replication> {
         ]
     }
 
-    fn rebuilt(&self, name: &'static str, _: NoRules, mutations: &[Mutation], constants: Constants) -> Self {
-        let &[mutation] = mutations else { unreachable!("no release has a bug of a TLA+ module") };
+    fn rebuilt(&self, name: &'static str, _: NoRules, mutants: &[Mutant], constants: Constants) -> Self {
+        let &[mutant] = mutants else { unreachable!("no release has a bug of a TLA+ module") };
         let variant = variants::Variant::ALL.into_iter().find(|variant| variant.name() == name);
-        Self::new(Replication { variant: variant.expect("the name is a variant's"), mutation, constants })
+        Self::new(Replication { variant: variant.expect("the name is a variant's"), mutant, constants })
     }
 }
 

@@ -30,7 +30,7 @@ pub enum Variant {
 
 /// A mutant: one deliberate change to a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mutation {
+pub enum Mutant {
     /// The variant is unchanged.
     None,
     /// `Kip320` with `BecomeFollowerTruncateKip279`: a follower truncates without checking that the leader is in the
@@ -137,7 +137,7 @@ pub struct Replication {
     /// The version of the protocol.
     pub variant: Variant,
     /// The deliberate change to that version, if any.
-    pub mutation: Mutation,
+    pub mutant: Mutant,
     /// The bounds on replicas, records and epochs.
     pub constants: Constants,
 }
@@ -158,7 +158,7 @@ impl Replication {
             self.offer(state, Step::LeaderWrite(id), each);
             self.offer(state, Step::LeaderIncHighWatermark(id), each);
         }
-        let is_fenced = self.variant == Variant::Kip320 && self.mutation != Mutation::UnfencedTruncation;
+        let is_fenced = self.variant == Variant::Kip320 && self.mutant != Mutant::UnfencedTruncation;
         for epoch in 0..state.next_epoch {
             let behind = all.filter(|id| state.replica(id).is_before(epoch));
             if behind == Ids::EMPTY {
@@ -223,7 +223,7 @@ impl Replication {
                 let guard = is_following_epoch(state, leader, follower)
                     && reached_high_watermark(state, leader, follower)
                     // Mutant: `EarlyExpansion` skips this last condition, so the new member can lack committed records.
-                    && (self.mutation == Mutation::EarlyExpansion || high_watermark_is_in_epoch(state, leader));
+                    && (self.mutant == Mutant::EarlyExpansion || high_watermark_is_in_epoch(state, leader));
                 if guard { expanded(state, leader, follower) } else { None }
             }
             (Step::LeaderShrinkIsr(leader, follower, Reason::NotCaughtUp), HighWatermark | Kip101 | Kip279) => {
@@ -292,7 +292,7 @@ impl Replication {
             (Variant::Kip101, Disjunct::Search) => {
                 let offset = offset_for_epoch(state, leader, replica, log.last()?.epoch);
                 // Mutant: `ClampedTruncation` limits an offset beyond the log end, where the module disables the step.
-                if self.mutation == Mutation::ClampedTruncation { offset.min(log.end()) } else { offset }
+                if self.mutant == Mutant::ClampedTruncation { offset.min(log.end()) } else { offset }
             }
             (Variant::Kip279, Disjunct::Search) => first_non_matching_offset(state, leader, replica),
             // This variant only starts fetching. It truncates later, in `FollowerTruncate`.
@@ -300,12 +300,12 @@ impl Replication {
                 return Some(state.with_replica(replica, log.believing(request)));
             }
             // Mutant: `UnfencedTruncation` uses the action of `Kip279`, which has a disjunct for an empty log.
-            (Variant::Kip320, Disjunct::Empty) if self.mutation == Mutation::UnfencedTruncation && log.end() == 0 => 0,
+            (Variant::Kip320, Disjunct::Empty) if self.mutant == Mutant::UnfencedTruncation && log.end() == 0 => 0,
             (Variant::Kip320, Disjunct::Search) => {
                 // Until the leader is in this epoch, it may still truncate or fetch, so its log can still change.
                 let fenced = presumes_leadership(state, leader) && state.replica(leader).epoch() == Some(epoch);
                 // Mutant: `UnfencedTruncation` truncates against that log anyway.
-                if !fenced && self.mutation != Mutation::UnfencedTruncation {
+                if !fenced && self.mutant != Mutant::UnfencedTruncation {
                     return None;
                 }
                 first_non_matching_offset(state, leader, replica)

@@ -57,9 +57,9 @@ impl Client {
             Fetched::Records { log, to, .. } => self.take(setting, log, to, effect),
             Fetched::Error(error) => {
                 // Mutant: `EpochErrorThrown` passes a retriable leader epoch error to the application.
-                let slip = setting.bugs.has(Mutant::EpochErrorThrown)
+                let mutant = setting.bugs.has(Mutant::EpochErrorThrown)
                     && matches!(error, Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch);
-                if slip {
+                if mutant {
                     self.idle = true;
                     self.throw(Thrown::EpochError(error), effect);
                     return;

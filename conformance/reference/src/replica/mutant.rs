@@ -12,7 +12,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of a broker or of the controller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum Slip {
+pub enum Mutant {
     // The epoch cache (docs/protocols/replication.md 1.3 and 1.4).
     /// A new leader does not cache its epoch until its first append (KAFKA-7415).
     EpochNotMarked,
@@ -159,9 +159,9 @@ pub enum Slip {
     DirectoryClearsElr,
 }
 
-crate::bugs::impl_mutant!(Slip);
+crate::bugs::impl_mutant!(Mutant);
 
-impl Slip {
+impl Mutant {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;
 

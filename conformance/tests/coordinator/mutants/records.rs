@@ -8,16 +8,16 @@ use fencepost_reference::coordinator::records::{
     Record, RecordFormat, Uuid,
 };
 use fencepost_reference::coordinator::{
-    CommitCheck, Config, Coordinator, ErrorCode, Mutation, ProducerEpoch, ProducerId, Rules,
+    CommitCheck, Config, Coordinator, ErrorCode, Mutant, ProducerEpoch, ProducerId, Rules,
 };
 
 use super::Claim;
 use crate::group::{Group, T, U, at, g, tp};
 
-pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
+pub(crate) fn claim(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
         // An older coordinator rewrites the record without assignment epochs. They must load as the member epoch.
-        Mutation::MissingEpochsAreZero => |rules| {
+        Mutant::MissingEpochsAreZero => |rules| {
             let mut group = Group::two(rules.clone());
             group.fail_over_to(older(&rules));
             group.target(&[("a", &["t-0", "t-1"])]);
@@ -26,13 +26,13 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.assigned("a") == at(&[("t-0", 3), ("t-1", 3)])
                 && group.commit("a", 2, &[("t-0", 5)]) == Err(ErrorCode::StaleMemberEpoch)
         },
-        Mutation::HighWatermarkIgnored => |rules| {
+        Mutant::HighWatermarkIgnored => |rules| {
             let mut group = Group::two(rules);
             group.commit("a", 2, &[("t-0", 5)]).expect("a commits");
             group.fail_over();
             group.stored("t-0") == 5
         },
-        Mutation::LoadIgnoresAssignmentEpochs => |rules| {
+        Mutant::LoadIgnoresAssignmentEpochs => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.beat("a", 2).expect("a moves to 3");
@@ -40,7 +40,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.commit("a", 2, &[("t-0", 5)]).is_ok()
         },
         // KAFKA-16147: a partition that its member regains is not free.
-        Mutation::RegrantForgetsOwner => |rules| {
+        Mutant::RegrantForgetsOwner => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
             group.beat("a", 2).expect("a is asked for t-1");
@@ -51,7 +51,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.state("b") == MemberState::Unreleased && !group.shares_a_partition()
         },
         // KAFKA-19862: the log from the report, and a second one in which the new owner releases the partition first.
-        Mutation::ReplayRefusesTakeover => |rules| {
+        Mutant::ReplayRefusesTakeover => |rules| {
             let log = [has("m1", 11, T, &[0]), has("m2", 12, T, &[0]), has("m1", 13, T, &[1])];
             let variant =
                 [has("m1", 11, T, &[0]), has("m2", 12, T, &[0]), has("m2", 13, T, &[]), has("m1", 14, U, &[0])];
@@ -62,7 +62,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             ends_well && load(&rules, &variant).is_some_and(|group| group.member("m1").assigned.keys().eq([&tp("u-0")]))
         },
         // The first case in KAFKA-17306: compaction has left only tombstones.
-        Mutation::ReplayRefusesAbsent => |rules| {
+        Mutant::ReplayRefusesAbsent => |rules| {
             let key = MemberKey { group_id: "g".to_owned(), member_id: "m1".to_owned() };
             let log = [
                 Record::ConsumerGroupCurrentMemberAssignment { key: key.clone(), value: None },
@@ -73,7 +73,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             ];
             load(&rules, &log).is_some_and(|group| group.describe().is_none())
         },
-        Mutation::OffsetTombstoneKeepsPending => |rules| {
+        Mutant::OffsetTombstoneKeepsPending => |rules| {
             let key = OffsetCommitKey { group_id: "g".to_owned(), topic: "t".to_owned(), partition: 0, legacy: false };
             let value = OffsetCommitValue { offset: 5, ..OffsetCommitValue::default() };
             let producer = Producer { id: ProducerId(9), epoch: ProducerEpoch(0) };

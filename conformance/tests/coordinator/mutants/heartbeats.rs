@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use fencepost_reference::coordinator::request::HeartbeatRequest;
-use fencepost_reference::coordinator::{Config, ErrorCode, Mutation};
+use fencepost_reference::coordinator::{Config, ErrorCode, Mutant};
 
 use super::Claim;
 use super::commits::moved_on;
@@ -11,32 +11,32 @@ use crate::group::{Group, at, set, tp};
 
 const FENCED: ErrorCode = ErrorCode::FencedMemberEpoch;
 
-pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
-        Mutation::RequestsNotValidated => |rules| {
+pub(crate) fn claim(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
+        Mutant::RequestsNotValidated => |rules| {
             let mut group = Group::new(rules);
             let owning = HeartbeatRequest { owned: Some(set(&["t-0"])), ..HeartbeatRequest::join("g", "a", &["t"]) };
             group.heartbeat(owning) == Err(ErrorCode::InvalidRequest)
         },
-        Mutation::GroupSizeUnlimited => |rules| {
+        Mutant::GroupSizeUnlimited => |rules| {
             let mut group = Group::configured(rules, Config { max_group_size: 1, ..Config::default() });
             group.join("a", &["t"]).is_ok() && group.join("b", &["t"]) == Err(ErrorCode::GroupMaxSizeReached)
         },
-        Mutation::InstanceIdNeverUnreleased => |rules| {
+        Mutant::InstanceIdNeverUnreleased => |rules| {
             let mut group = Group::new(rules);
             group.join_static("a", "i", &["t"]).is_ok()
                 && group.join_static("b", "i", &["t"]) == Err(ErrorCode::UnreleasedInstanceId)
         },
-        Mutation::InstanceIdNotFenced => |rules| {
+        Mutant::InstanceIdNotFenced => |rules| {
             let mut group = Group::new(rules);
             group.join_static("a", "i", &["t"]).expect("a joins");
             group.join_static("b", "j", &["t"]).expect("b joins");
             let as_other = HeartbeatRequest { instance_id: Some("i".into()), ..HeartbeatRequest::new("g", "b", 2) };
             group.heartbeat(as_other) == Err(ErrorCode::FencedInstanceId)
         },
-        Mutation::RejoinFenced => |rules| moved_on(rules).join("a", &["t"]) == Ok(3),
-        Mutation::NewerHeartbeatAccepted => |rules| Group::two(rules).beat("a", 3) == Err(FENCED),
-        Mutation::AnyOlderHeartbeat => |rules| {
+        Mutant::RejoinFenced => |rules| moved_on(rules).join("a", &["t"]) == Ok(3),
+        Mutant::NewerHeartbeatAccepted => |rules| Group::two(rules).beat("a", 3) == Err(FENCED),
+        Mutant::AnyOlderHeartbeat => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.beat("a", 2).expect("a moves to 3");
@@ -44,38 +44,38 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.beat("a", 3).expect("a moves to 4");
             group.owning("a", 2, &["t-0"]) == Err(FENCED)
         },
-        Mutation::EpochCheckIgnoresOwned => |rules| {
+        Mutant::EpochCheckIgnoresOwned => |rules| {
             let mut group = moved_on(rules);
             group.owning("a", 2, &["t-0", "t-3"]) == Err(FENCED) && group.owning("a", 2, &["t-0"]).is_ok()
         },
-        Mutation::EpochCheckAcceptsAbsentOwned => |rules| moved_on(rules).beat("a", 2) == Err(FENCED),
-        Mutation::EpochCheckCountsPending => |rules| {
+        Mutant::EpochCheckAcceptsAbsentOwned => |rules| moved_on(rules).beat("a", 2) == Err(FENCED),
+        Mutant::EpochCheckCountsPending => |rules| {
             let mut group = revoking_at_a_new_epoch(&rules);
             group.owning("a", 2, &["t-0"]) == Err(FENCED)
         },
         // A rejected request changes nothing.
-        Mutation::RefusalBumps => |rules| {
+        Mutant::RefusalBumps => |rules| {
             let mut group = Group::two(rules);
             group.beat("a", 3) == Err(FENCED) && group.group_epoch() == 2
         },
-        Mutation::RejoinForgetsAssignment => |rules| {
+        Mutant::RejoinForgetsAssignment => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.join("a", &["t"]).expect("a joins again");
             group.assigned("a") == at(&[("t-0", 2), ("t-1", 2)])
         },
-        Mutation::SubscriptionChangeUnnoticed => |rules| {
+        Mutant::SubscriptionChangeUnnoticed => |rules| {
             let mut group = Group::new(rules);
             group.join("a", &["t"]).expect("a joins");
             group.join("b", &["t"]).is_ok() && group.group_epoch() == 2
         },
-        Mutation::TargetNeverRecomputed => |rules| {
+        Mutant::TargetNeverRecomputed => |rules| {
             let mut group = Group::new(rules);
             group.join("a", &["t"]).expect("a joins");
             group.target(&[("a", &["t-0"])]);
             group.beat("a", 1).is_ok() && group.assignment_epoch() == 2
         },
-        Mutation::AssignmentIntervalIgnored => |rules| {
+        Mutant::AssignmentIntervalIgnored => |rules| {
             let config = Config { assignment_interval_ms: Some(1000), ..Config::default() };
             let mut group = Group::two_configured(rules, config);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
@@ -84,7 +84,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.coordinator.advance(group.coordinator.now_ms() + 1000);
             waited && group.beat("b", 2).is_ok() && group.assignment_epoch() == 3
         },
-        Mutation::AssignmentNotSent => |rules| {
+        Mutant::AssignmentNotSent => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"])]);
             let told: Option<BTreeSet<_>> = group.beat("a", 2).expect("a heartbeats").1;

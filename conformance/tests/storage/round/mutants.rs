@@ -4,7 +4,7 @@ use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader, RecordBatch
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
 use fencepost_reference::storage::compression::{Compression, compress};
 use fencepost_reference::storage::legacy;
-use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::rules::{LegacyBatches, Rules};
@@ -17,70 +17,67 @@ const P: (i64, i16) = (7, 0);
 const FAR: i64 = 1 << 31;
 
 /// The mutants in log selection, checkpointing and swapping. An in-memory round does not run that code.
-const OF_THE_DISK_SIDE: &[Mutation] = &[
-    Mutation::CleansAboveHighWatermark,
-    Mutation::BoundBelowFirstDirty,
-    Mutation::CheckpointNotReset,
-    Mutation::CorrectedCheckpointNotWritten,
-    Mutation::UncleanableNotMarked,
-    Mutation::MaxCompactionLagIgnored,
-    Mutation::DirtyFromTheBound,
-    Mutation::CheckpointFirst,
-    Mutation::OldFilesDeletedLastFirst,
+const OF_THE_DISK_SIDE: &[Mutant] = &[
+    Mutant::CleansAboveHighWatermark,
+    Mutant::BoundBelowFirstDirty,
+    Mutant::CheckpointNotReset,
+    Mutant::CorrectedCheckpointNotWritten,
+    Mutant::UncleanableNotMarked,
+    Mutant::MaxCompactionLagIgnored,
+    Mutant::DirtyFromTheBound,
+    Mutant::CheckpointFirst,
+    Mutant::OldFilesDeletedLastFirst,
 ];
 
 /// The mutants that are caught by traces (`conformance/tests/mutants.rs`).
-const CAUGHT_BY_TRACES: &[Mutation] = &[
-    Mutation::LastBatchNotKept,
-    Mutation::ProducerNotKept,
-    Mutation::ProducerByFirstSequence,
-    Mutation::MarkersDroppedAtOnce,
-    Mutation::AbortedUnknown,
-    Mutation::StaysAtTheHorizon,
-    Mutation::IndexNotCopied,
-    Mutation::CheckpointBelowStartFails,
-    Mutation::EmptyRangeCleaned,
-    Mutation::ExpiresByData,
-    Mutation::TruncationKeepsRound,
-    Mutation::PolicyChangeKeepsRound,
-    Mutation::DuplicatesNotDetected,
-    Mutation::OnlyLastBatchRemembered,
-    Mutation::DuplicateIgnoresEpoch,
-    Mutation::SequenceGapAccepted,
-    Mutation::SequenceDoesNotWrap,
-    Mutation::NewEpochTakesAnySequence,
-    Mutation::NewLogTakesAnySequence,
-    Mutation::NewTransactionTakesAnySequence,
-    Mutation::FencedProducerAccepted,
-    Mutation::LateWriteAccepted,
-    Mutation::BatchOvertakesVerification,
-    Mutation::LateMarkerAccepted,
-    Mutation::RepeatedMarkerRejected,
-    Mutation::CoordinatorEpochIgnored,
-    Mutation::RecordsRenumbered,
-    Mutation::CleanSegmentsSkipped,
-    Mutation::LargestEpochMarkerRejected,
+const CAUGHT_BY_TRACES: &[Mutant] = &[
+    Mutant::LastBatchNotKept,
+    Mutant::ProducerNotKept,
+    Mutant::ProducerByFirstSequence,
+    Mutant::MarkersDroppedAtOnce,
+    Mutant::AbortedUnknown,
+    Mutant::StaysAtTheHorizon,
+    Mutant::IndexNotCopied,
+    Mutant::CheckpointBelowStartFails,
+    Mutant::EmptyRangeCleaned,
+    Mutant::ExpiresByData,
+    Mutant::TruncationKeepsRound,
+    Mutant::PolicyChangeKeepsRound,
+    Mutant::DuplicatesNotDetected,
+    Mutant::OnlyLastBatchRemembered,
+    Mutant::DuplicateIgnoresEpoch,
+    Mutant::SequenceGapAccepted,
+    Mutant::SequenceDoesNotWrap,
+    Mutant::NewEpochTakesAnySequence,
+    Mutant::NewLogTakesAnySequence,
+    Mutant::NewTransactionTakesAnySequence,
+    Mutant::FencedProducerAccepted,
+    Mutant::LateWriteAccepted,
+    Mutant::BatchOvertakesVerification,
+    Mutant::LateMarkerAccepted,
+    Mutant::RepeatedMarkerRejected,
+    Mutant::CoordinatorEpochIgnored,
+    Mutant::RecordsRenumbered,
+    Mutant::CleanSegmentsSkipped,
+    Mutant::LargestEpochMarkerRejected,
 ];
 
 #[test]
 fn every_mutant_of_a_round_is_caught_by_a_claim_that_holds_without_it() {
-    for mutation in Mutation::ALL {
-        if let Some(claim) = claim(*mutation) {
+    for mutant in Mutant::ALL {
+        if let Some(claim) = claim(*mutant) {
             let rules = Rules::kafka_4_4();
-            assert!(claim(rules), "{mutation}: the claim does not hold");
-            assert!(!claim(rules.with(*mutation)), "{mutation}: nothing notices it");
+            assert!(claim(rules), "{mutant}: the claim does not hold");
+            assert!(!claim(rules.with(*mutant)), "{mutant}: nothing notices it");
         } else {
-            let elsewhere = OF_THE_DISK_SIDE.contains(mutation) || CAUGHT_BY_TRACES.contains(mutation);
-            assert!(elsewhere, "{mutation}: no claim");
+            let elsewhere = OF_THE_DISK_SIDE.contains(mutant) || CAUGHT_BY_TRACES.contains(mutant);
+            assert!(elsewhere, "{mutant}: no claim");
         }
     }
 }
 
-fn claim(mutation: Mutation) -> Option<Claim> {
-    of_the_map(mutation)
-        .or_else(|| of_recopy(mutation))
-        .or_else(|| of_batches(mutation))
-        .or_else(|| of_records(mutation))
+fn claim(mutant: Mutant) -> Option<Claim> {
+    of_the_map(mutant).or_else(|| of_recopy(mutant)).or_else(|| of_batches(mutant)).or_else(|| of_records(mutant))
 }
 
 /// Builds and rolls a log with one batch per key and value. A `None` value is a tombstone.
@@ -106,9 +103,9 @@ fn one(log: &mut Log, key: Option<&str>, value: Option<&str>) {
     log.feed(&bytes);
 }
 
-fn of_the_map(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
-        Mutation::ControlRecordsKeyed => |rules| {
+fn of_the_map(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
+        Mutant::ControlRecordsKeyed => |rules| {
             let mut log = Log::new(rules);
             for key in ["a", "b"] {
                 log.append_in(P, &[(key, Some("1"))]);
@@ -118,7 +115,7 @@ fn of_the_map(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             log.has(1) && log.has(3)
         },
-        Mutation::AbortedRecordsMapped => |rules| {
+        Mutant::AbortedRecordsMapped => |rules| {
             let mut log = Log::new(rules);
             log.value("k", "v");
             log.append_in(P, &[("k", Some("x"))]);
@@ -127,29 +124,29 @@ fn of_the_map(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             log.has(0)
         },
-        Mutation::TombstonesNotMapped => |rules| {
+        Mutant::TombstonesNotMapped => |rules| {
             let mut log = log(rules, &[("k", Some("v")), ("k", None)]);
             log.clean_at(5000);
             !log.has(0)
         },
-        Mutation::FullMapFails => |rules| {
+        Mutant::FullMapFails => |rules| {
             let mut log = log(rules, &[("a", Some("1")), ("b", Some("1"))]);
             log.map = 1;
             log.clean().is_ok()
         },
-        Mutation::FullMapTakesKnownKeys => |rules| {
+        Mutant::FullMapTakesKnownKeys => |rules| {
             let mut log = log(rules, &[("a", Some("1")), ("a", Some("2"))]);
             log.map = 1;
             log.clean_at(5000) == 1
         },
-        Mutation::GapHoldsFirstDirtyBack => |rules| {
+        Mutant::GapHoldsFirstDirtyBack => |rules| {
             let mut log = Log::new(rules);
             log.value("a", "1");
             log.next = Offset(10);
             log.roll();
             log.clean_at(5000) == 10
         },
-        Mutation::FullMapCoversItsBatch => |rules| {
+        Mutant::FullMapCoversItsBatch => |rules| {
             let mut log = Log::new(rules);
             log.map = 1;
             log.append(&[("a", Some("1")), ("b", Some("1"))]);
@@ -160,9 +157,9 @@ fn of_the_map(mutation: Mutation) -> Option<Claim> {
     })
 }
 
-fn of_recopy(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
-        Mutation::TrackerPerGroup => |rules| {
+fn of_recopy(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
+        Mutant::TrackerPerGroup => |rules| {
             let mut log = Log::new(rules);
             log.segment_bytes = 1;
             log.append_in(P, &[("a", Some("1"))]);
@@ -172,7 +169,7 @@ fn of_recopy(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             log.horizon(1).is_none()
         },
-        Mutation::AbortedListEndsAtMapped => |rules| {
+        Mutant::AbortedListEndsAtMapped => |rules| {
             let mut log = Log::new(rules);
             log.map = 1;
             log.value("a", "1");
@@ -183,30 +180,30 @@ fn of_recopy(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             !log.has(2) && log.aborted().len() == 1
         },
-        Mutation::GroupsIgnoreOffsetRange => |rules| {
+        Mutant::GroupsIgnoreOffsetRange => |rules| {
             let mut log = log(rules, &[("a", Some("1"))]);
             log.next = Offset(FAR);
             log.value("b", "1");
             log.roll();
             log.clean().is_ok_and(|outcome| outcome.groups == 2)
         },
-        Mutation::EmptySegmentsNotMerged => |rules| {
+        Mutant::EmptySegmentsNotMerged => |rules| {
             let mut log = log(rules, &[("a", Some("1"))]);
             log.next = Offset(FAR + 10);
             log.roll();
             log.clean().is_ok_and(|outcome| outcome.groups == 1)
         },
-        Mutation::DiscardedChunkLooksSmall => |rules| {
+        Mutant::DiscardedChunkLooksSmall => |rules| {
             let mut log = log(rules, &[("a", Some("1"))]);
             log.value("a", "2");
             log.roll();
             log.clean().is_ok()
         },
-        Mutation::OversizedBatchFails => |rules| {
+        Mutant::OversizedBatchFails => |rules| {
             let mut log = log(rules, &[("a", Some(&"x".repeat(1_200_000)))]);
             log.clean().is_ok()
         },
-        Mutation::ChunkFilteredTwice => |rules| {
+        Mutant::ChunkFilteredTwice => |rules| {
             let mut log = Log::new(rules);
             log.append_in(P, &[("x", Some("1"))]);
             log.end(P, false);
@@ -214,7 +211,7 @@ fn of_recopy(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             !log.has(0)
         },
-        Mutation::EmptyHeadersNotCounted => |rules| {
+        Mutant::EmptyHeadersNotCounted => |rules| {
             let mut log = Log::new(rules);
             log.append_in(P, &[("k", Some("old"))]);
             log.roll();
@@ -264,30 +261,30 @@ fn superseded_data(rules: Rules) -> Log {
     log
 }
 
-fn of_batches(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
-        Mutation::AbortedRecordsKept | Mutation::AbortedDataStamped => |rules| !aborted(rules).has(0),
-        Mutation::MarkerIgnoresData => |rules| aborted(rules).horizon(1).is_none(),
-        Mutation::AbortedEntryDropped => |rules| aborted(rules).aborted().len() == 1,
-        Mutation::MarkerNotStamped => |rules| stamped_marker(rules).has(0),
-        Mutation::MarkerIgnoresHorizon => |rules| {
+fn of_batches(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
+        Mutant::AbortedRecordsKept | Mutant::AbortedDataStamped => |rules| !aborted(rules).has(0),
+        Mutant::MarkerIgnoresData => |rules| aborted(rules).horizon(1).is_none(),
+        Mutant::AbortedEntryDropped => |rules| aborted(rules).aborted().len() == 1,
+        Mutant::MarkerNotStamped => |rules| stamped_marker(rules).has(0),
+        Mutant::MarkerIgnoresHorizon => |rules| {
             let mut log = stamped_marker(rules);
             another_round(&mut log, 5099);
             log.has(0)
         },
-        Mutation::MarkerStaysAtHorizon => |rules| {
+        Mutant::MarkerStaysAtHorizon => |rules| {
             let mut log = stamped_marker(rules);
             another_round(&mut log, 5100);
             !log.has(0)
         },
-        Mutation::EmptyControlBatchRead => |rules| {
+        Mutant::EmptyControlBatchRead => |rules| {
             let mut log = emptied_marker(rules);
             log.value("more", "1");
             log.roll();
             log.clean().is_ok()
         },
-        Mutation::LastMarkerOfProducerDropped => |rules| emptied_marker(rules).batches_at().contains(&0),
-        Mutation::OtherControlDiscarded => |rules| {
+        Mutant::LastMarkerOfProducerDropped => |rules| emptied_marker(rules).batches_at().contains(&0),
+        Mutant::OtherControlDiscarded => |rules| {
             let mut log = Log::new(rules);
             let record = Record::new(Offset(0), Millis(5000), Some(&[0, 0, 0, 2]), Some(&[]));
             let header = BatchHeader { control: true, ..BatchHeader::plain(Offset(0)) };
@@ -296,8 +293,8 @@ fn of_batches(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             log.has(0) && log.horizon(0).is_none()
         },
-        Mutation::LastDataOfProducerDropped => |rules| superseded_data(rules).batches_at().contains(&0),
-        Mutation::EmptyBatchesAreNoData => |rules| {
+        Mutant::LastDataOfProducerDropped => |rules| superseded_data(rules).batches_at().contains(&0),
+        Mutant::EmptyBatchesAreNoData => |rules| {
             let mut log = superseded_data(rules);
             another_round(&mut log, 6000);
             log.horizon(1).is_none()
@@ -360,9 +357,9 @@ fn mixed() -> Vec<u8> {
     bytes
 }
 
-fn of_records(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
-        Mutation::UnmappedJudged => |rules| {
+fn of_records(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
+        Mutant::UnmappedJudged => |rules| {
             let mut log = log(rules, &[("a", Some("1")), ("b", Some("1"))]);
             log.map = 1;
             log.segments.pop();
@@ -371,7 +368,7 @@ fn of_records(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             log.has(2)
         },
-        Mutation::UnkeyedKept => |rules| {
+        Mutant::UnkeyedKept => |rules| {
             let mut log = Log::new(rules);
             one(&mut log, None, Some("v"));
             log.value("z", "1");
@@ -379,35 +376,35 @@ fn of_records(mutation: Mutation) -> Option<Claim> {
             log.clean_at(5000);
             !log.has(0)
         },
-        Mutation::SupersededTombstoneWaits => |rules| {
+        Mutant::SupersededTombstoneWaits => |rules| {
             let mut log = log(rules, &[("k", None), ("k", Some("v"))]);
             log.clean_at(5000);
             !log.has(0)
         },
-        Mutation::EmptyValueIsTombstone => |rules| {
+        Mutant::EmptyValueIsTombstone => |rules| {
             let mut log = stamped(rules);
             another_round(&mut log, 5100);
             log.has(2)
         },
-        Mutation::UnstampedTombstoneDropped => |rules| stamped(rules).has(0),
-        Mutation::TombstoneIgnoresHorizon => |rules| {
+        Mutant::UnstampedTombstoneDropped => |rules| stamped(rules).has(0),
+        Mutant::TombstoneIgnoresHorizon => |rules| {
             let mut log = stamped(rules);
             another_round(&mut log, 5099);
             log.has(0)
         },
-        Mutation::TombstoneStaysAtHorizon => |rules| {
+        Mutant::TombstoneStaysAtHorizon => |rules| {
             let mut log = stamped(rules);
             another_round(&mut log, 5100);
             !log.has(0)
         },
-        Mutation::HorizonRenewed | Mutation::HorizonLostInRebuild => |rules| rebuilt(rules).horizon(1) == Some(5100),
-        Mutation::HorizonFromRecordTimes => |rules| stamped(rules).horizon(0) == Some(5100),
-        Mutation::DeltasKeptWhenStamped => |rules| {
+        Mutant::HorizonRenewed | Mutant::HorizonLostInRebuild => |rules| rebuilt(rules).horizon(1) == Some(5100),
+        Mutant::HorizonFromRecordTimes => |rules| stamped(rules).horizon(0) == Some(5100),
+        Mutant::DeltasKeptWhenStamped => |rules| {
             let log = stamped(rules);
             let records = first(&log.segments[0].bytes).records().unwrap();
             records.iter().all(|record| record.timestamp == Millis(1000))
         },
-        Mutation::InnerMagicIgnored => |rules| {
+        Mutant::InnerMagicIgnored => |rules| {
             let mut log = Log::new(Rules { legacy: LegacyBatches::PassThrough, ..rules });
             log.feed(&mixed());
             log.value("z", "1");
@@ -418,8 +415,8 @@ fn of_records(mutation: Mutation) -> Option<Claim> {
                 other => panic!("{other:?}"),
             }
         },
-        Mutation::LastOffsetRecomputed => |rules| first(&shortened(rules)).last_offset() == Offset(1),
-        Mutation::MaxTimestampKept => |rules| first(&shortened(rules)).max_timestamp() == Millis(1000),
+        Mutant::LastOffsetRecomputed => |rules| first(&shortened(rules)).last_offset() == Offset(1),
+        Mutant::MaxTimestampKept => |rules| first(&shortened(rules)).max_timestamp() == Millis(1000),
         _ => return None,
     })
 }

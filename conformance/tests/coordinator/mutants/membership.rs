@@ -2,73 +2,73 @@
 
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::timers::{TimerEffect, TimerKind};
-use fencepost_reference::coordinator::{ErrorCode, Mutation, Rules};
+use fencepost_reference::coordinator::{ErrorCode, Mutant, Rules};
 
 use super::Claim;
 use crate::group::{Group, at, tp};
 
 #[allow(clippy::too_many_lines, reason = "a table: a claim for each slip")]
-pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
-        Mutation::LeaveKeepsPending => |rules| {
+pub(crate) fn claim(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
+        Mutant::LeaveKeepsPending => |rules| {
             let mut group = static_member(rules);
             group.target(&[("a", &["t-0"])]);
             group.beat_static("a", "i", 1);
             group.leave_static("a", "i", -2).expect("a leaves for a while");
             group.pending("a").is_empty() && group.state("a") == MemberState::Unrevoked
         },
-        Mutation::StaticLeaveKeepsAssignmentEpochs => |rules| {
+        Mutant::StaticLeaveKeepsAssignmentEpochs => |rules| {
             let mut group = static_member(rules);
             group.leave_static("a", "i", -2).expect("a leaves for a while");
             group.epoch("a") == -2 && group.assigned("a") == at(&[("t-0", 0), ("t-1", 0)])
         },
-        Mutation::LeaveIgnoresMemberId => |rules| {
+        Mutant::LeaveIgnoresMemberId => |rules| {
             let mut group = static_member(rules);
             group.leave_static("b", "i", -1) == Err(ErrorCode::FencedInstanceId) && group.has_member("a")
         },
-        Mutation::ReplacedMemberStays => |rules| {
+        Mutant::ReplacedMemberStays => |rules| {
             let mut group = static_member(rules);
             group.leave_static("a", "i", -2).expect("a leaves for a while");
             group.join_static("b", "i", &["t"]).expect("b takes its place");
             !group.has_member("a") && group.beat("a", 1) == Err(ErrorCode::UnknownMemberId)
         },
-        Mutation::ReplacedMemberAccepted => |rules| {
+        Mutant::ReplacedMemberAccepted => |rules| {
             let mut group = static_member(rules);
             group.leave_static("a", "i", -2).expect("a leaves for a while");
             group.join_static("b", "i", &["t"]).expect("b takes its place");
             group.commit("a", 1, &[("t-0", 5)]) == Err(ErrorCode::UnknownMemberId)
         },
-        Mutation::ReplacementForgetsAssignment => |rules| {
+        Mutant::ReplacementForgetsAssignment => |rules| {
             let mut group = static_member(rules);
             group.leave_static("a", "i", -2).expect("a leaves for a while");
             group.join_static("b", "i", &["t"]).expect("b takes its place");
             group.epoch("b") == 1 && group.assigned("b") == at(&[("t-0", 0), ("t-1", 0)])
         },
-        Mutation::RemovalWithoutBump => |rules| {
+        Mutant::RemovalWithoutBump => |rules| {
             let mut group = Group::two(rules);
             group.leave("b").is_ok() && group.group_epoch() == 3
         },
-        Mutation::EmptyGroupLags => |rules| {
+        Mutant::EmptyGroupLags => |rules| {
             let mut group = Group::two(rules);
             group.leave("a").expect("a leaves");
             group.leave("b").expect("b leaves");
             (group.group_epoch(), group.assignment_epoch()) == (4, 4)
         },
         // KAFKA-20747, crabka issue 534: a member that joins with the old instance id is a new member.
-        Mutation::StaleInstanceMappingKept => |rules| {
+        Mutant::StaleInstanceMappingKept => |rules| {
             let mut group = Group::new(rules);
             group.join_static("a", "i", &["t"]).expect("a joins");
             group.join_static("a", "j", &["t"]).expect("a comes with another instance id");
             group.join_static("b", "i", &["t"]).is_ok() && group.has_member("a")
         },
-        Mutation::SessionNotRestarted => |rules| {
+        Mutant::SessionNotRestarted => |rules| {
             let mut group = Group::new(rules);
             group.join("a", &["t"]).expect("a joins");
             group.coordinator.advance(30_000);
             group.beat("a", 1).expect("a heartbeats");
             group.coordinator.advance(60_000).is_empty() && group.has_member("a")
         },
-        Mutation::RebalanceTimerIgnoresEpoch => |rules| {
+        Mutant::RebalanceTimerIgnoresEpoch => |rules| {
             // A temporary leave changes the member epoch, but leaves the timer running.
             let mut group = static_member(rules);
             group.target(&[("a", &["t-0"])]);
@@ -76,7 +76,7 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.leave_static("a", "i", -2).expect("a leaves for a while");
             group.fire(TimerKind::Rebalance, "a") == Some(TimerEffect::Nothing) && group.has_member("a")
         },
-        Mutation::RebalanceTimerRestarted => |rules| {
+        Mutant::RebalanceTimerRestarted => |rules| {
             let mut group = revoking(rules);
             for now_ms in (40_000..=280_000).step_by(40_000) {
                 group.coordinator.advance(now_ms);
@@ -85,12 +85,12 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.coordinator.advance(300_002);
             !group.has_member("a")
         },
-        Mutation::RebalanceTimerNotCancelled => |rules| {
+        Mutant::RebalanceTimerNotCancelled => |rules| {
             let mut group = revoking(rules);
             group.owning("a", 2, &["t-0"]).expect("a acknowledges");
             group.fire(TimerKind::Rebalance, "a").is_none()
         },
-        Mutation::TimersNotArmed => |rules| {
+        Mutant::TimersNotArmed => |rules| {
             let mut group = revoking(rules);
             group.fail_over();
             let rebalances = group.fire(TimerKind::Rebalance, "a") == Some(TimerEffect::Removed);
@@ -98,13 +98,13 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             rebalances && !group.has_member("b")
         },
         // KAFKA-20431: the description includes the partitions pending revocation.
-        Mutation::PendingNotDescribed => |rules| revoking(rules).pending("a") == at(&[("t-1", 2)]),
-        Mutation::GenerationNotChecked => |rules| {
+        Mutant::PendingNotDescribed => |rules| revoking(rules).pending("a") == at(&[("t-1", 2)]),
+        Mutant::GenerationNotChecked => |rules| {
             let mut group = classic(rules);
             group.beat_classic("c", 1) == Err(ErrorCode::IllegalGeneration)
                 && group.sync("c", 3) == Err(ErrorCode::IllegalGeneration)
         },
-        Mutation::ClassicMemberNotRebalanced => |rules| {
+        Mutant::ClassicMemberNotRebalanced => |rules| {
             let mut group = classic(rules);
             let before = group.sync("c", 2) == Ok([tp("t-1")].into());
             group.target(&[("a", &["t-0", "t-1"])]);

@@ -12,7 +12,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of the log or its cleaner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum Mutation {
+pub enum Mutant {
     // Building the offset map (docs/protocols/compaction.md 2.4)
     /// Control records enter the offset map and are compacted by key, like data (a bug in crabka).
     #[strum(serialize = "markers-mapped")]
@@ -198,9 +198,9 @@ pub enum Mutation {
     LargestEpochMarkerRejected,
 }
 
-crate::bugs::impl_mutant!(Mutation);
+crate::bugs::impl_mutant!(Mutant);
 
-impl Mutation {
+impl Mutant {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;
 

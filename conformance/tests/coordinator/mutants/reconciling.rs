@@ -1,15 +1,15 @@
 //! Claims about reconciliation (docs/protocols/fencing.md 2.5).
 
 use fencepost_reference::coordinator::reconciliation::MemberState;
-use fencepost_reference::coordinator::{Epoch, ErrorCode, Mutation, Rules};
+use fencepost_reference::coordinator::{Epoch, ErrorCode, Mutant, Rules};
 
 use super::Claim;
 use crate::group::{Group, at, set};
 
-pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
-    Some(match mutation {
+pub(crate) fn claim(mutant: Mutant) -> Option<Claim> {
+    Some(match mutant {
         // KAFKA-16249: an acknowledgement counts even if there is already a newer target.
-        Mutation::AcknowledgementMissed => |rules| {
+        Mutant::AcknowledgementMissed => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
             group.beat("a", 2).expect("a is asked for t-1");
@@ -17,13 +17,13 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.owning("a", 2, &["t-0"]).expect("a acknowledges");
             group.state("a") == MemberState::Stable && group.epoch("a") == 4
         },
-        Mutation::OwnPendingTaken => |rules| {
+        Mutant::OwnPendingTaken => |rules| {
             let mut group = revoking(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.owning("a", 2, &["t-0"]).expect("a acknowledges");
             group.state("a") == MemberState::Stable && group.assigned("a") == at(&[("t-0", 2), ("t-1", 4)])
         },
-        Mutation::UnsubscribedKept => |rules| {
+        Mutant::UnsubscribedKept => |rules| {
             let mut group = Group::new(rules);
             group.target(&[("a", &["t-0", "u-0"])]);
             group.join("a", &["t", "u"]).expect("a joins");
@@ -31,13 +31,13 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             group.subscribing("a", 1, &["t"], &["t-0", "u-0"]).expect("a changes its subscription");
             !group.assigned("a").contains_key(&crate::group::tp("u-0"))
         },
-        Mutation::UnrevokedExitBumpsEpoch => |rules| {
+        Mutant::UnrevokedExitBumpsEpoch => |rules| {
             let mut group = revoking(rules);
             group.target(&[("b", &["t-0", "t-1"])]);
             group.owning("a", 2, &["t-0"]).expect("a is asked for t-0 too");
             group.state("a") == MemberState::Unrevoked && group.epoch("a") == 2
         },
-        Mutation::StripKeepsPreviousEpoch => |rules| {
+        Mutant::StripKeepsPreviousEpoch => |rules| {
             let config =
                 fencepost_reference::coordinator::Config { assignment_interval_ms: Some(1000), ..Default::default() };
             let mut group = Group::configured(rules, config);
@@ -48,41 +48,41 @@ pub(crate) fn claim(mutation: Mutation) -> Option<Claim> {
             member.state == MemberState::Unrevoked && member.previous_member_epoch == member.member_epoch
         },
         // crabka issue 521: b must wait until a has released t-1.
-        Mutation::GrantedAtOnce => |rules| {
+        Mutant::GrantedAtOnce => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
             group.beat("b", 2) == Ok((3, None)) && !group.shares_a_partition()
         },
-        Mutation::PendingIsFree => |rules| {
+        Mutant::PendingIsFree => |rules| {
             let mut group = revoking(rules);
             group.beat("b", 2) == Ok((3, None)) && !group.shares_a_partition()
         },
-        Mutation::PendingPartitionRenewed => |rules| revoking(rules).pending("a") == at(&[("t-1", 2)]),
-        Mutation::MemberEpochBeforeRevocation => |rules| {
+        Mutant::PendingPartitionRenewed => |rules| revoking(rules).pending("a") == at(&[("t-1", 2)]),
+        Mutant::MemberEpochBeforeRevocation => |rules| {
             let group = revoking(rules);
             group.state("a") == MemberState::Unrevoked && group.epoch("a") == 2
         },
-        Mutation::AbsentOwnedIsEmpty => |rules| {
+        Mutant::AbsentOwnedIsEmpty => |rules| {
             let mut group = revoking(rules);
             group.beat("a", 2) == Ok((2, None)) && group.pending("a") == at(&[("t-1", 2)])
         },
-        Mutation::RevokedAtOnce => |rules| {
+        Mutant::RevokedAtOnce => |rules| {
             let mut group = revoking(rules);
             group.beat("b", 2) == Ok((3, None))
         },
-        Mutation::KeptPartitionRenewed => |rules| {
+        Mutant::KeptPartitionRenewed => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.beat("a", 2).is_ok() && group.assigned("a") == at(&[("t-0", 2), ("t-1", 2)])
         },
-        Mutation::RegrantKeepsEpoch => |rules| {
+        Mutant::RegrantKeepsEpoch => |rules| {
             let mut group = revoking(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.owning("a", 2, &["t-0"]).expect("t-1 is given back");
             // The partition was released in between, so a commit from before that is rejected.
             group.commit("a", 2, &[("t-1", 5)]) == Err(ErrorCode::StaleMemberEpoch)
         },
-        Mutation::PreviousEpochNotKept => |rules| {
+        Mutant::PreviousEpochNotKept => |rules| {
             let mut group = Group::two(rules);
             group.target(&[("a", &["t-0", "t-1"])]);
             group.beat("a", 2).expect("a moves on");

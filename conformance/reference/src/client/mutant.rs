@@ -8,7 +8,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of the client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum Slip {
+pub enum Mutant {
     // Positions and metadata (docs/protocols/consumers.md 1 and 2).
     /// Metadata is accepted although its leader epoch is below the last seen one.
     OlderMetadataTaken,
@@ -89,9 +89,9 @@ pub enum Slip {
     ReadsOpenTransaction,
 }
 
-crate::bugs::impl_mutant!(Slip);
+crate::bugs::impl_mutant!(Mutant);
 
-impl Slip {
+impl Mutant {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;
 

@@ -3,15 +3,15 @@
 
 use fencepost_reference::storage::fs::{FileSystem, read_all};
 use fencepost_reference::storage::log_config::LogConfig;
-use fencepost_reference::storage::mutation::Mutation;
+use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::rules::Rules;
 use fencepost_reference::storage::segment_files::FileKind;
 
 use super::support::{Driven, config};
 
-fn with(mutation: Option<Mutation>) -> Driven {
-    Driven::new(mutation.into_iter().fold(Rules::kafka_4_4(), Rules::with), 100)
+fn with(mutant: Option<Mutant>) -> Driven {
+    Driven::new(mutant.into_iter().fold(Rules::kafka_4_4(), Rules::with), 100)
 }
 
 fn write_checkpoint(driven: &Driven, offset: i64) {
@@ -20,16 +20,16 @@ fn write_checkpoint(driven: &Driven, offset: i64) {
     driven.fs.append(path, format!("0\n1\nt 0 {offset}\n").as_bytes()).expect("written");
 }
 
-/// Runs the scenario for the mutant `slip` with `mutation` enabled, and describes the result.
-fn seen(slip: Mutation, mutation: Option<Mutation>) -> String {
-    let mut driven = with(mutation);
+/// Runs the scenario of the mutant `scenario` with `mutant` enabled, and describes the result.
+fn seen(scenario: Mutant, mutant: Option<Mutant>) -> String {
+    let mut driven = with(mutant);
     driven.put("a", Some("1"));
-    match slip {
-        Mutation::CleansAboveHighWatermark => {
+    match scenario {
+        Mutant::CleansAboveHighWatermark => {
             driven.partition.roll().expect("rolled");
             format!("{}", driven.round().is_some())
         }
-        Mutation::BoundBelowFirstDirty => {
+        Mutant::BoundBelowFirstDirty => {
             // The first dirty offset is in the active segment, above the last stable offset (KAFKA-9826).
             driven.settle();
             driven.put("b", Some("1"));
@@ -44,26 +44,26 @@ fn seen(slip: Mutation, mutation: Option<Mutation>) -> String {
             );
             format!("{:?}", chosen.expect("chosen").upper_bound)
         }
-        Mutation::CheckpointNotReset => {
+        Mutant::CheckpointNotReset => {
             driven.settle();
             write_checkpoint(&driven, 99);
             format!("{:?}", driven.round().map(|round| round.chosen.first_dirty))
         }
-        Mutation::CorrectedCheckpointNotWritten => {
+        Mutant::CorrectedCheckpointNotWritten => {
             driven.partition.set_config(LogConfig { min_cleanable_dirty_ratio: 1.0, ..config() });
             write_checkpoint(&driven, 99);
             let _ = driven.round();
             let bytes = read_all(&*driven.fs, std::path::Path::new("/logs/cleaner-offset-checkpoint"));
             format!("{:?}", bytes.expect("read"))
         }
-        Mutation::UncleanableNotMarked => {
+        Mutant::UncleanableNotMarked => {
             driven.settle();
             let path = driven.partition.log().segments().next().expect("a segment").path(FileKind::Log);
             driven.fs.damage(&path, |bytes| bytes[16] = 9);
             let _ = driven.partition.clean();
             format!("{}", driven.partition.clean().is_ok_and(|round| round.is_some()))
         }
-        Mutation::MaxCompactionLagIgnored => {
+        Mutant::MaxCompactionLagIgnored => {
             let lazy = LogConfig { min_cleanable_dirty_ratio: 1.0, max_compaction_lag_ms: Millis(1000), ..config() };
             driven.partition.set_config(lazy);
             driven.settle();
@@ -76,14 +76,14 @@ fn seen(slip: Mutation, mutation: Option<Mutation>) -> String {
 
 #[test]
 fn each_mutant_in_selecting_a_log_or_finishing_a_round_is_observable() {
-    for slip in [
-        Mutation::CleansAboveHighWatermark,
-        Mutation::BoundBelowFirstDirty,
-        Mutation::CheckpointNotReset,
-        Mutation::CorrectedCheckpointNotWritten,
-        Mutation::UncleanableNotMarked,
-        Mutation::MaxCompactionLagIgnored,
+    for mutant in [
+        Mutant::CleansAboveHighWatermark,
+        Mutant::BoundBelowFirstDirty,
+        Mutant::CheckpointNotReset,
+        Mutant::CorrectedCheckpointNotWritten,
+        Mutant::UncleanableNotMarked,
+        Mutant::MaxCompactionLagIgnored,
     ] {
-        assert_ne!(seen(slip, None), seen(slip, Some(slip)), "{slip}");
+        assert_ne!(seen(mutant, None), seen(mutant, Some(mutant)), "{mutant}");
     }
 }

@@ -10,7 +10,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of the coordinator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum Mutation {
+pub enum Mutant {
     // Request validation and membership (docs/protocols/fencing.md 2.1 and 2.2).
     /// Heartbeats with missing or inconsistent fields are accepted.
     RequestsNotValidated,
@@ -216,9 +216,9 @@ pub enum Mutation {
     ClassicPartialChecks,
 }
 
-crate::bugs::impl_mutant!(Mutation);
+crate::bugs::impl_mutant!(Mutant);
 
-impl Mutation {
+impl Mutant {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;
 
