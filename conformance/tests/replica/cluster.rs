@@ -23,7 +23,7 @@ pub(crate) const B: BrokerId = BrokerId(1);
 pub(crate) const C: BrokerId = BrokerId(2);
 
 /// Returns the fixed variant's rules.
-pub(crate) fn oracle() -> Rules {
+pub(crate) fn fixed() -> Rules {
     ReplicationRules::ProposalKept.rules()
 }
 

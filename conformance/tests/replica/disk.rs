@@ -11,7 +11,7 @@ use fencepost_reference::replica::rules::Rules;
 use fencepost_reference::storage::fs::{FileSystem, read_all};
 use fencepost_reference::storage::memory_fs::MemoryFs;
 
-use crate::cluster::{A, B, Cluster, epoch, oracle, record};
+use crate::cluster::{A, B, Cluster, epoch, fixed, record};
 
 /// Follower B has two records in each of the epochs 0, 2 and 5. It stops or crashes, and restarts with a damaged epoch
 /// file.
@@ -44,7 +44,7 @@ fn crash_recovery_restores_only_newer_epochs_from_the_batches() {
         // Recovery restores only epochs above the file's latest.
         (EpochFileFault::WithoutOldest, vec![(2, 2), (5, 4)]),
     ] {
-        assert_eq!(restarted(oracle(), false, fault).epochs(B), epochs, "{fault:?}");
+        assert_eq!(restarted(fixed(), false, fault).epochs(B), epochs, "{fault:?}");
     }
 }
 
@@ -56,7 +56,7 @@ fn after_a_clean_shutdown_the_epoch_file_is_trusted() {
         (EpochFileFault::WithoutNewest, vec![(0, 0), (2, 2)]),
         (EpochFileFault::WithoutOldest, vec![(2, 2), (5, 4)]),
     ] {
-        assert_eq!(restarted(oracle(), true, fault).epochs(B), epochs, "{fault:?}");
+        assert_eq!(restarted(fixed(), true, fault).epochs(B), epochs, "{fault:?}");
     }
 }
 
@@ -66,7 +66,7 @@ fn a_follower_without_its_newest_epoch_agrees_with_its_leader_again() {
         [EpochFileFault::Missing, EpochFileFault::Empty, EpochFileFault::WithoutNewest, EpochFileFault::WithoutOldest]
     {
         for orderly in [false, true] {
-            let mut cluster = restarted(oracle(), orderly, fault);
+            let mut cluster = restarted(fixed(), orderly, fault);
             cluster.metadata(B, vec![record(Some(A), 5, &[A, B])]);
             cluster.settle(&[A, B]);
             assert_eq!(cluster.log(B), cluster.log(A), "{fault:?}");
@@ -84,7 +84,7 @@ type Turn<'a> = (BrokerId, &'a [&'a str]);
 /// A and B share the `common` records, and then lead in turns without replicating. B restarts with a damaged epoch file
 /// and follows A. Returns both logs after B has caught up.
 fn reconciled(common: &[&str], turns: &[Turn<'_>], fault: Option<EpochFileFault>) -> (Vec<String>, Vec<String>) {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     if !common.is_empty() {
         cluster.lead(&[A, B], A, 0, &[A, B]);
         cluster.write(A, common);
@@ -126,7 +126,7 @@ fn a_follower_without_epochs_truncates_to_its_high_watermark() {
     for fault in [EpochFileFault::Missing, EpochFileFault::Empty] {
         let (leader, follower) = reconciled(&["x"], turns, Some(fault));
         assert_eq!(leader, follower, "{fault:?}: it cut at 1");
-        let mut cluster = restarted(oracle(), true, fault);
+        let mut cluster = restarted(fixed(), true, fault);
         let committed = cluster.high_watermark(B);
         cluster.metadata(B, vec![record(Some(A), 5, &[A, B])]);
         assert_eq!(cluster.end(B), committed, "{fault:?}");
@@ -135,7 +135,7 @@ fn a_follower_without_epochs_truncates_to_its_high_watermark() {
 
 #[test]
 fn a_leader_that_lost_its_oldest_epoch_ends_it_at_its_first_entry() {
-    let mut cluster = restarted(oracle(), true, EpochFileFault::WithoutOldest);
+    let mut cluster = restarted(fixed(), true, EpochFileFault::WithoutOldest);
     cluster.metadata(B, vec![record(Some(B), 6, &[B])]);
     let answer = crate::serving::ask_epoch(&mut cluster, B, 0, None);
     let end = fencepost_reference::replica::epoch_cache::EpochEnd {
@@ -147,7 +147,7 @@ fn a_leader_that_lost_its_oldest_epoch_ends_it_at_its_first_entry() {
 
 #[test]
 fn a_crash_loses_the_high_watermark_since_the_checkpoint_and_a_stop_does_not() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.replicate(A, &[B]);
@@ -170,7 +170,7 @@ fn a_crash_loses_the_high_watermark_since_the_checkpoint_and_a_stop_does_not() {
 
 #[test]
 fn a_checkpointed_high_watermark_is_limited_to_the_recovered_log_end() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0", "r1", "r2"]);
     cluster.replicate(A, &[B]);
@@ -185,7 +185,7 @@ fn a_checkpointed_high_watermark_is_limited_to_the_recovered_log_end() {
 
 #[test]
 fn an_epoch_whose_records_are_lost_is_removed() {
-    let mut cluster = Cluster::new(1, 1, oracle());
+    let mut cluster = Cluster::new(1, 1, fixed());
     cluster.lead(&[A], A, 0, &[A]);
     cluster.write(A, &["r0"]);
     cluster.lead(&[A], A, 3, &[A]);
@@ -198,7 +198,7 @@ fn an_epoch_whose_records_are_lost_is_removed() {
 #[test]
 fn a_truncated_epoch_can_return_after_a_crash_if_the_flush_is_late() {
     // The truncation is not flushed, and appends in an epoch that is already in the file do not rewrite it.
-    let mut cluster = Cluster::with_setup(2, 1, oracle(), |setup| setup.flushes_epochs_late = true);
+    let mut cluster = Cluster::with_setup(2, 1, fixed(), |setup| setup.flushes_epochs_late = true);
     cluster.lead(&[A, B], A, 2, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.replicate(A, &[B]);
@@ -227,7 +227,7 @@ fn damaged_files_are_errors() {
         [("/logs/t-0/leader-epoch-checkpoint", "0\n1\nx\n"), ("/logs/replication-offset-checkpoint", "1\n0\n")]
     {
         let fs = Arc::new(MemoryFs::new());
-        let mut broker = Broker::new(BrokerSetup::new(A, &[A], 1, oracle(), Path::new("/logs")), fs.clone());
+        let mut broker = Broker::new(BrokerSetup::new(A, &[A], 1, fixed(), Path::new("/logs")), fs.clone());
         broker.start(&Start::default()).expect("fresh");
         assert_eq!(broker.start(&Start::default()), Err(BrokerError::Up));
         broker.stop().expect("stopped");

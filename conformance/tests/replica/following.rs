@@ -181,7 +181,7 @@ pub(crate) fn a_fenced_follower_waits_for_metadata(rules: Rules) -> bool {
 
 #[test]
 fn a_new_epoch_clears_the_failed_mark_even_without_a_leader() {
-    let mut cluster = Cluster::new(2, 1, crate::cluster::oracle());
+    let mut cluster = Cluster::new(2, 1, crate::cluster::fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.settle(&[A, B]);
     cluster.metadata(A, vec![record(Some(A), 1, &[A, B])]);
@@ -213,7 +213,7 @@ fn a_fenced_epoch_request_waits_for_metadata_and_other_errors_are_retried() {
 }
 
 fn one_follower() -> Cluster {
-    let mut cluster = Cluster::new(2, 1, crate::cluster::oracle());
+    let mut cluster = Cluster::new(2, 1, crate::cluster::fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster
 }
@@ -255,7 +255,7 @@ fn a_response_to_a_failed_request_is_dropped() {
 
 #[test]
 fn a_follower_has_one_fetch_in_flight_per_leader() {
-    let mut cluster = Cluster::new(3, 1, crate::cluster::oracle());
+    let mut cluster = Cluster::new(3, 1, crate::cluster::fixed());
     let all = [A, B, C];
     cluster.lead(&all, A, 0, &all);
     cluster.metadata(B, vec![record(Some(C), 1, &all)]);

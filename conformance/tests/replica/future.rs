@@ -5,7 +5,7 @@ use fencepost_reference::replica::observe::FutureState;
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::{ReplicationRules, Rules};
 
-use crate::cluster::{A, B, Cluster, oracle, record};
+use crate::cluster::{A, B, Cluster, fixed, record};
 
 fn texts(future: &FutureState) -> Vec<String> {
     let text = |record: &fencepost_reference::replica::records::LogRecord| {
@@ -109,19 +109,19 @@ pub(crate) fn an_epoch_without_records_survives_the_swap(rules: Rules) -> bool {
 #[test]
 fn a_future_replica_must_compare_epochs_after_its_disk_was_offline() {
     assert!(!a_future_replica_that_missed_a_truncation_converges(ReplicationRules::FutureReplicaMarked.rules()));
-    assert!(a_future_replica_that_missed_a_truncation_converges(oracle()));
+    assert!(a_future_replica_that_missed_a_truncation_converges(fixed()));
     assert!(a_future_replica_that_missed_a_truncation_converges(ReplicationRules::Kip279.rules()));
 }
 
 #[test]
 fn a_future_replica_can_need_more_than_one_epoch_request() {
     assert!(!a_future_replica_that_missed_epochs_converges(ReplicationRules::FutureReplicaAsksOnce.rules()));
-    assert!(a_future_replica_that_missed_epochs_converges(oracle()));
+    assert!(a_future_replica_that_missed_epochs_converges(fixed()));
 }
 
 #[test]
 fn a_future_replica_copies_one_batch_per_round_and_swaps_when_caught_up() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0", "r1"]);
     cluster.replicate(A, &[B]);
@@ -145,7 +145,7 @@ fn a_future_replica_copies_one_batch_per_round_and_swaps_when_caught_up() {
 
 #[test]
 fn a_future_replica_resumes_after_a_crash() {
-    let mut cluster = Cluster::new(1, 1, oracle());
+    let mut cluster = Cluster::new(1, 1, fixed());
     cluster.lead(&[A], A, 1, &[A]);
     cluster.write(A, &["r0", "r1", "r2"]);
     cluster.input(A, Input::AlterLogDirs);

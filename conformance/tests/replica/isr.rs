@@ -12,7 +12,7 @@ use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, Node, Partition
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
 
-use crate::cluster::{A, B, C, Cluster, epoch, oracle, record, record_at};
+use crate::cluster::{A, B, C, Cluster, epoch, fixed, record, record_at};
 use crate::leading::decide;
 
 /// A leads epoch 1 as the only ISR member, and B has caught up. Also returns A's undelivered proposal to add B.
@@ -76,7 +76,7 @@ fn the_elr_holds_the_replicas_that_left_an_isr_below_the_minimum() {
     // The last minimum exceeds the number of replicas.
     for (min_isr, expected) in [(1, vec![]), (2, vec![B]), (3, vec![B, C]), (4, vec![B, C])] {
         let setup =
-            ControllerSetup { replicas: vec![A, B, C], min_isr, elr: true, unclean_election: false, rules: oracle() };
+            ControllerSetup { replicas: vec![A, B, C], min_isr, elr: true, unclean_election: false, rules: fixed() };
         let mut controller = fencepost_reference::replica::controller::Controller::new(setup);
         controller.handle(ControllerInput::Elect(ElectionKind::Any));
         controller.handle(ControllerInput::Fence(C));
@@ -100,7 +100,7 @@ pub(crate) fn a_fenced_broker_is_not_proposed(rules: Rules) -> bool {
 /// In the releases with KAFKA-13916, fencing a follower raised the leader epoch, so no write waited for it.
 #[test]
 fn the_high_watermark_does_not_wait_for_a_fenced_follower_that_may_join() {
-    let mut cluster = Cluster::new(2, 1, oracle().with(Mutant::FencedReplicaJoins));
+    let mut cluster = Cluster::new(2, 1, fixed().with(Mutant::FencedReplicaJoins));
     cluster.lead(&[A, B], A, 1, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.settle(&[A, B]);
@@ -261,7 +261,7 @@ pub(crate) fn a_fenced_last_leader_is_not_elected(rules: Rules) -> bool {
 
 #[test]
 fn a_leader_change_raises_the_leader_epoch_and_an_isr_shrink_does_not() {
-    let mut cluster = Cluster::new(3, 1, oracle());
+    let mut cluster = Cluster::new(3, 1, fixed());
     let epochs = |cluster: &Cluster| {
         let state = cluster.controller.state();
         (state.leader, state.leader_epoch.0, state.partition_epoch.0, state.isr.clone())
@@ -286,7 +286,7 @@ fn a_leader_change_raises_the_leader_epoch_and_an_isr_shrink_does_not() {
 
 #[test]
 fn an_unclean_election_recovers_with_the_next_proposal() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     let both = [A, B];
     decide(&mut cluster, &both, ControllerInput::Elect(ElectionKind::Any));
     cluster.settle(&both);
@@ -305,7 +305,7 @@ fn an_unclean_election_recovers_with_the_next_proposal() {
 
 #[test]
 fn a_process_does_not_register_while_its_predecessor_is_alive() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     let register = ControllerInput::Register { broker: A, broker_epoch: BrokerEpoch(2), unclean: false };
     let effects = cluster.control(register);
     assert_eq!((effects.records.len(), effects.refused), (0, Some(ErrorCode::DuplicateBrokerRegistration)));
@@ -313,7 +313,7 @@ fn a_process_does_not_register_while_its_predecessor_is_alive() {
 
 #[test]
 fn a_proposal_that_may_have_been_applied_stays_pending() {
-    let (mut cluster, proposal) = proposing(oracle());
+    let (mut cluster, proposal) = proposing(fixed());
     cluster.deliver_message(answer(&proposal, Err(ErrorCode::InvalidUpdateVersion)));
     let leading = cluster.state(A).leading.expect("it leads");
     assert_eq!((leading.isr, leading.pending_isr), (vec![A], Some(vec![A, B])));
@@ -324,7 +324,7 @@ fn a_proposal_that_may_have_been_applied_stays_pending() {
 
 #[test]
 fn metadata_with_an_old_partition_epoch_is_ignored() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.metadata(A, vec![record_at(4, Some(A), 2, &[A, B])]);
     cluster.metadata(A, vec![record_at(3, Some(B), 1, &[A, B])]);
     let state = cluster.state(A);
@@ -334,7 +334,7 @@ fn metadata_with_an_old_partition_epoch_is_ignored() {
 
 #[test]
 fn even_an_obsolete_proposal_is_resent_after_a_lost_connection() {
-    let (mut cluster, first) = proposing(oracle());
+    let (mut cluster, first) = proposing(fixed());
     cluster.metadata(A, vec![record_at(5, Some(A), 1, &[A])]);
     cluster.input(A, Input::Fail(first.correlation));
     assert_eq!(cluster.in_flight(A, Node::Controller), std::slice::from_ref(&first.content));
@@ -346,7 +346,7 @@ fn even_an_obsolete_proposal_is_resent_after_a_lost_connection() {
 
 #[test]
 fn a_proposal_from_an_earlier_leader_epoch_blocks_the_next() {
-    let (mut cluster, first) = proposing(oracle());
+    let (mut cluster, first) = proposing(fixed());
     cluster.metadata(A, vec![record_at(5, Some(B), 2, &[A, B])]);
     cluster.metadata(A, vec![record_at(6, Some(A), 3, &[A, B])]);
     cluster.mail.clear();

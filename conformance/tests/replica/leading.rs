@@ -11,7 +11,7 @@ use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, Node};
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
 
-use crate::cluster::{A, B, C, Cluster, oracle, record};
+use crate::cluster::{A, B, C, Cluster, fixed, record};
 
 /// Passes an input to the controller, and delivers the resulting records to the brokers in `hearers`.
 pub(crate) fn decide(cluster: &mut Cluster, hearers: &[BrokerId], input: ControllerInput) -> Vec<MetadataRecord> {
@@ -79,7 +79,7 @@ pub(crate) fn s11_a_diverging_fetch_does_not_raise_the_high_watermark(rules: Rul
 /// In Kafka 2.8.0, `Partition#readRecords` returns the fetch offset with a diverging epoch.
 #[test]
 fn a_counted_diverging_fetch_keeps_its_offset_inside_a_batch() {
-    let mut cluster = Cluster::new(2, 1, oracle().with(Mutant::DivergingFetchCounted));
+    let mut cluster = Cluster::new(2, 1, fixed().with(Mutant::DivergingFetchCounted));
     cluster.lead(&[A, B], B, 1, &[A, B]);
     cluster.write(B, &["o0"]);
     cluster.replicate(B, &[A]);

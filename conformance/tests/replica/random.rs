@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 
-use crate::cluster::oracle;
+use crate::cluster::fixed;
 use crate::world::{Assumption, Op, Setting, World};
 
 fn loss() -> impl Strategy<Value = Loss> {
@@ -55,7 +55,7 @@ proptest! {
 
     #[test]
     fn replicas_keep_committed_records_and_converge((brokers, min_isr, ops) in schedule()) {
-        prop_assert_eq!(run(&Setting::new(brokers, min_isr, oracle()), &ops), Ok(()));
+        prop_assert_eq!(run(&Setting::new(brokers, min_isr, fixed()), &ops), Ok(()));
     }
 
     #[test]
@@ -68,7 +68,7 @@ proptest! {
     #[test]
     #[ignore = "runs in the regression run"]
     fn logs_match_despite_unclean_elections_and_disk_loss((brokers, min_isr, ops) in schedule()) {
-        let setting = Setting { assumption: Assumption::Any, ..Setting::new(brokers, min_isr, oracle()) };
+        let setting = Setting { assumption: Assumption::Any, ..Setting::new(brokers, min_isr, fixed()) };
         prop_assert_eq!(run(&setting, &ops), Ok(()));
     }
 }
@@ -78,7 +78,7 @@ proptest! {
 fn a_record_that_is_acknowledged_just_before_a_power_cut_survives() {
     let ops =
         [Op::Apply(0, 0), Op::Elect(215), Op::PowerOff(0, 6), Op::Produce(0, true), Op::Fence(1), Op::Apply(0, 1)];
-    assert_eq!(run(&Setting::new(2, 1, oracle()), &ops), Ok(()));
+    assert_eq!(run(&Setting::new(2, 1, fixed()), &ops), Ok(()));
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_fetch_that_is_served_just_before_a_power_cut_is_no_violation() {
     let start = [Op::Stop(103), Op::Apply(8, 0), Op::PowerOff(62, 10), write, write, write];
     let fetches = [Op::Start(43, Loss::Nothing), write, Op::Poll(0), deliver, deliver, deliver, write, deliver];
     let ops = [&start[..], &fetches, &[Op::Checkpoint(216), deliver]].concat();
-    assert_eq!(run(&Setting::new(2, 1, oracle()), &ops), Ok(()));
+    assert_eq!(run(&Setting::new(2, 1, fixed()), &ops), Ok(()));
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn replicas_keep_committed_records_and_converge_on_a_real_file_system() {
     for _ in 0..6 {
         let (brokers, min_isr, ops) = schedule().new_tree(&mut runner).expect("a schedule").current();
         let directory = tempfile::tempdir().expect("a directory");
-        let setting = Setting { directory: Some(directory.path()), ..Setting::new(brokers, min_isr, oracle()) };
+        let setting = Setting { directory: Some(directory.path()), ..Setting::new(brokers, min_isr, fixed()) };
         assert_eq!(run(&setting, &ops), Ok(()));
     }
 }
@@ -120,7 +120,7 @@ const FOUND_BY_CHANCE: &[Mutant] =
 #[ignore = "runs in the regression run"]
 fn random_schedules_detect_mutants() {
     for mutant in FOUND_BY_CHANCE {
-        assert!(search(&Setting::new(2, 1, oracle().with(*mutant)), 600).is_some(), "{mutant}");
+        assert!(search(&Setting::new(2, 1, fixed().with(*mutant)), 600).is_some(), "{mutant}");
     }
 }
 

@@ -12,7 +12,7 @@ use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
 use fencepost_reference::storage::log_read::Isolation;
 
-use crate::cluster::{A, B, Cluster, epoch, offset, oracle, record};
+use crate::cluster::{A, B, Cluster, epoch, fixed, offset, record};
 
 pub(crate) fn ask_epoch(cluster: &mut Cluster, at: BrokerId, of: i32, current: Option<i32>) -> Option<Answer> {
     let current_leader_epoch = current.map(LeaderEpoch);
@@ -146,7 +146,7 @@ pub(crate) fn the_earliest_offset_has_its_records_epoch(rules: Rules) -> bool {
 
 #[test]
 fn a_broker_without_metadata_returns_unknown_topic_or_partition() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     let effects = fetch(&mut cluster, B, 0, None, None);
     assert_eq!(reply(&effects), &Err(ErrorCode::UnknownTopicOrPartition));
     assert_eq!(ask_epoch(&mut cluster, A, 0, None), Some(Answer::Refused(ErrorCode::UnknownTopicOrPartition)));
@@ -154,7 +154,7 @@ fn a_broker_without_metadata_returns_unknown_topic_or_partition() {
 
 #[test]
 fn epoch_errors_take_precedence_over_not_leader() {
-    let mut cluster = two_epochs(oracle());
+    let mut cluster = two_epochs(fixed());
     for (current, error) in [(2, ErrorCode::FencedLeaderEpoch), (4, ErrorCode::UnknownLeaderEpoch)] {
         let effects = fetch(&mut cluster, B, 5, Some(1), Some(current));
         assert_eq!(reply(&effects), &Err(error));
@@ -164,7 +164,7 @@ fn epoch_errors_take_precedence_over_not_leader() {
 
 #[test]
 fn a_non_replicas_fetch_gets_unknown_leader_epoch_only_with_an_epoch() {
-    let mut cluster = two_epochs(oracle());
+    let mut cluster = two_epochs(fixed());
     let stranger = BrokerId(7);
     assert_eq!(reply(&fetch(&mut cluster, stranger, 5, Some(1), Some(3))), &Err(ErrorCode::UnknownLeaderEpoch));
     assert_eq!(reply(&fetch(&mut cluster, stranger, 5, Some(1), None)), &Err(ErrorCode::NotLeaderOrFollower));
@@ -172,7 +172,7 @@ fn a_non_replicas_fetch_gets_unknown_leader_epoch_only_with_an_epoch() {
 
 #[test]
 fn an_empty_fetch_waits_for_an_append_or_its_timeout() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     assert!(cluster.deliver(B, A));
     assert!(cluster.mail.is_empty());
@@ -189,7 +189,7 @@ fn an_empty_fetch_waits_for_an_append_or_its_timeout() {
 
 #[test]
 fn a_higher_high_watermark_completes_no_parked_fetch() {
-    let mut cluster = Cluster::new(3, 1, oracle());
+    let mut cluster = Cluster::new(3, 1, fixed());
     let all = [A, B, crate::cluster::C];
     cluster.lead(&all, A, 0, &all);
     cluster.write(A, &["r0"]);
@@ -200,7 +200,7 @@ fn a_higher_high_watermark_completes_no_parked_fetch() {
 
 #[test]
 fn a_client_reads_up_to_the_high_watermark() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0"]);
     cluster.replicate(A, &[B]);
@@ -232,7 +232,7 @@ fn a_client_reads_up_to_the_high_watermark() {
 
 #[test]
 fn an_offset_is_found_by_time_with_the_epoch_of_its_record() {
-    let mut cluster = two_epochs(oracle());
+    let mut cluster = two_epochs(fixed());
     cluster.replicate(A, &[B]);
     let found = |at: i64, of: i32| Some(Answer::Offset(ListedOffset { offset: offset(at), epoch: Some(epoch(of)) }));
     let by_time = |cluster: &mut Cluster, time| {
@@ -246,7 +246,7 @@ fn an_offset_is_found_by_time_with_the_epoch_of_its_record() {
 
 #[test]
 fn a_produce_request_waits_for_the_high_watermark_or_its_timeout() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.settle(&[A, B]);
     let silent = cluster.produce(A, &["r0"], Acks::None);

@@ -8,7 +8,7 @@ use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::records::{LogRecord, encode_batch};
 use fencepost_reference::replica::rules::ReplicationRules::{self, Kip101, Kip279, Kip320, Kip320BelowIbp20};
 
-use crate::cluster::{A, B, Cluster, epoch, offset, oracle, record};
+use crate::cluster::{A, B, Cluster, epoch, fixed, offset, record};
 use crate::truncating::reconnect;
 
 /// Restarts a broker with another variant.
@@ -149,7 +149,7 @@ fn fetching_from_the_removed_batchs_base_offset_succeeds() {
 
 #[test]
 fn a_batch_in_an_old_format_is_acknowledged_at_its_first_offset() {
-    let mut cluster = Cluster::with_setup(1, 1, oracle(), |setup| setup.old_message_format = true);
+    let mut cluster = Cluster::with_setup(1, 1, fixed(), |setup| setup.old_message_format = true);
     cluster.lead(&[A], A, 0, &[A]);
     cluster.produce(A, &["r0", "r1"], Acks::All);
     assert_eq!(cluster.answers.last().map(|(_, answer)| *answer), Some(Ok(0)));
@@ -157,7 +157,7 @@ fn a_batch_in_an_old_format_is_acknowledged_at_its_first_offset() {
 
 #[test]
 fn a_legacy_wrapper_message_is_appended_although_it_starts_below_the_log_end() {
-    let mut cluster = Cluster::with_setup(2, 1, oracle(), |setup| setup.old_message_format = true);
+    let mut cluster = Cluster::with_setup(2, 1, fixed(), |setup| setup.old_message_format = true);
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.produce(A, &["r0", "r1"], Acks::Leader);
     cluster.settle(&[A, B]);
@@ -175,7 +175,7 @@ fn a_legacy_wrapper_message_is_appended_although_it_starts_below_the_log_end() {
 
 #[test]
 fn a_follower_copies_a_log_that_starts_inside_a_batch() {
-    let mut cluster = Cluster::new(2, 1, oracle());
+    let mut cluster = Cluster::new(2, 1, fixed());
     cluster.lead(&[A], A, 0, &[A]);
     cluster.produce(A, &["r0", "r1", "r2"], Acks::Leader);
     cluster.input(A, Input::DeleteRecords(offset(2)));

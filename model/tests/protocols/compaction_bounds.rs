@@ -2,7 +2,7 @@
 
 use fencepost_core::engine::protocol::{Exported as _, Protocol as _};
 use fencepost_core::engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_core::harness::compaction::configurations::{ORACLE, rules};
+use fencepost_core::harness::compaction::configurations::{FIXED, rules};
 use fencepost_core::protocols::compaction::Compaction;
 use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
@@ -32,7 +32,7 @@ struct Run {
 
 impl Run {
     fn new(bounds: Bounds, timers: &[Timer]) -> Self {
-        Self::of(crate::models::compaction(ORACLE, bounds), timers)
+        Self::of(crate::models::compaction(FIXED, bounds), timers)
     }
 
     fn of(model: Compaction, timers: &[Timer]) -> Self {
@@ -172,7 +172,7 @@ fn the_model_passes_the_traces_of_truncations_restarts_and_deleted_records() {
 #[test]
 fn a_failed_round_stops_cleaning_and_retention_until_a_restart() {
     let bounds = Bounds { map_least: 1, map_most: 1, deletes: true, crashes: true, ..Bounds::BASE };
-    let setting = Setting { rules: rules(ORACLE).unwrap(), bugs: Bugs::of(&[Mutant::SegmentMustFit]), bounds };
+    let setting = Setting { rules: rules(FIXED).unwrap(), bugs: Bugs::of(&[Mutant::SegmentMustFit]), bounds };
     let (clean, restart) = (Timer::Clean { entries: 1 }, Timer::Crash { moment: Moment::Between, replays: false });
     let timers = [VALUE, TOMBSTONE, Timer::Roll, clean, restart];
     for (steps, offered) in [(3, true), (4, false), (5, true)] {

@@ -1,7 +1,7 @@
 //! Tests that `export` writes a trace for every violation that the expected results in `model/matrix` list for fencing.
 
 use fencepost_core::engine::protocol::{Aim, Catalogue as _};
-use fencepost_core::harness::fencing::configurations::ORACLE;
+use fencepost_core::harness::fencing::configurations::FIXED;
 use fencepost_core::harness::fencing::configurations::rules;
 use fencepost_core::protocols::fencing::Fencing;
 use fencepost_core::protocols::fencing::mutant::Mutant;
@@ -27,7 +27,7 @@ fn is_shown_elsewhere(mutant: Mutant, property: &str) -> bool {
     };
     let fixture = corpus::find(&format!("fencing/{id}")).expect("a trace");
     let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = fixture else { return false };
-    let fixed = rules(ORACLE).expect("the fixed variant");
+    let fixed = rules(FIXED).expect("the fixed variant");
     [Mutant::None, mutant].map(|mutant| meets(&behaviour, fixed, Bugs::of(&[mutant]))) == [Ok(true), Ok(false)]
 }
 
@@ -57,7 +57,7 @@ fn every_expected_violation_is_a_counterexample() {
             matrix
                 .rows
                 .iter()
-                .any(|row| parts(&row.configuration) == (ORACLE, bounds) && row.fails.contains_key(property))
+                .any(|row| parts(&row.configuration) == (FIXED, bounds) && row.fails.contains_key(property))
         };
         for property in row.fails.keys() {
             let excused = mutant.is_some_and(|mutant| {

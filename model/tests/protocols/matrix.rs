@@ -36,10 +36,10 @@ fn the_fixed_replication_variant_violates_nothing_outside_its_known_limits() {
         "/format-goes-back",
         "/middle-of-a-batch",
     ];
-    let of_oracle = |name: &str| {
+    let of_fixed = |name: &str| {
         name.starts_with("replication/proposal-kept/") && !said.iter().any(|ending| name.ends_with(ending))
     };
-    let rows: Vec<_> = matrix.rows.iter().filter(|row| of_oracle(&row.configuration)).collect();
+    let rows: Vec<_> = matrix.rows.iter().filter(|row| of_fixed(&row.configuration)).collect();
     assert!(!rows.is_empty());
     for row in rows {
         assert!(row.fails.is_empty(), "{}: {:?}", row.configuration, row.fails);
@@ -62,8 +62,8 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
         "/read-above-the-high-watermark",
     ];
     let matrix = matrix("consumer");
-    let of_oracle = |name: &str| name.starts_with("consumer/strict/") && !said.iter().any(|part| name.ends_with(part));
-    let rows: Vec<_> = matrix.rows.iter().filter(|row| of_oracle(&row.configuration)).collect();
+    let of_fixed = |name: &str| name.starts_with("consumer/strict/") && !said.iter().any(|part| name.ends_with(part));
+    let rows: Vec<_> = matrix.rows.iter().filter(|row| of_fixed(&row.configuration)).collect();
     assert!(rows.len() > 10);
     for row in rows {
         // Exempt `no-record-skipped` (P5-ALO). One offset and epoch cannot always locate the divergence, so that

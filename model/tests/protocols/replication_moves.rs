@@ -1,7 +1,7 @@
 //! Step-by-step tests of future replicas and of truncation inside a batch (`docs/protocols/replication.md` 2.8, 2.10).
 
 use fencepost_core::engine::world::{Action, World, WorldState};
-use fencepost_core::harness::replication::configurations::ORACLE;
+use fencepost_core::harness::replication::configurations::FIXED;
 use fencepost_core::protocols::replication::Replication;
 use fencepost_core::protocols::replication::bounds::{Bounds, Start};
 use fencepost_core::protocols::replication::broker::Broker;
@@ -90,7 +90,7 @@ fn current_replica_is_replaced(variant: &str, disk_away: bool) -> Cluster {
 
 #[test]
 fn a_future_replica_truncates_when_the_current_replica_does() {
-    for variant in [ORACLE, "future-replica-marked"] {
+    for variant in [FIXED, "future-replica-marked"] {
         let mut cluster = current_replica_is_replaced(variant, false);
         while cluster.broker(B).future.disk == Disk::Here {
             cluster.at(B, Timer::Copy);
@@ -101,7 +101,7 @@ fn a_future_replica_truncates_when_the_current_replica_does() {
 
 #[test]
 fn a_future_replica_that_was_offline_needs_leader_epochs_to_truncate() {
-    for (variant, kept) in [(ORACLE, 1), ("future-replica-marked", 0)] {
+    for (variant, kept) in [(FIXED, 1), ("future-replica-marked", 0)] {
         let mut cluster = current_replica_is_replaced(variant, true);
         while cluster.broker(B).future.disk == Disk::Here {
             cluster.at(B, Timer::Copy);
@@ -114,7 +114,7 @@ fn a_future_replica_that_was_offline_needs_leader_epochs_to_truncate() {
 fn the_swap_to_a_future_replica_keeps_an_epoch_without_records() {
     // KAFKA-15608: otherwise the leader's epoch cache would lose its current epoch.
     let bounds = Bounds { chosen: 1, epochs: 1, writes: [0; 4], moves: 0b10, start: with_records(1), ..Bounds::BASE };
-    let mut cluster = Cluster::new(ORACLE, bounds);
+    let mut cluster = Cluster::new(FIXED, bounds);
     cluster.at(CONTROLLER, Timer::Elect(Election::Chosen(B)));
     cluster.apply(B);
     cluster.at(B, Timer::AlterLogDirs);
@@ -144,7 +144,7 @@ fn truncating_inside_a_batch_removes_the_batch_but_ends_the_log_at_the_requested
 
 #[test]
 fn after_truncating_inside_a_batch_a_follower_fails_unless_it_fetches_from_the_base_offset() {
-    for (variant, end, phase) in [(ORACLE, 1, Phase::Failed), ("batch-base-after-cut", 2, Phase::Fetching)] {
+    for (variant, end, phase) in [(FIXED, 1, Phase::Failed), ("batch-base-after-cut", 2, Phase::Fetching)] {
         let bounds = Bounds {
             start: Start { leader: B, records: 1, isr: 0b10, checkpointed: true },
             old_formats: 0b10,

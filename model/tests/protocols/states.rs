@@ -23,19 +23,19 @@ fn the_same_timer_at_two_actors_leads_to_two_states() {
     }
     let bounds = fencing::bounds::Bounds::BASE;
     check(
-        models::fencing(fencepost_core::harness::fencing::configurations::ORACLE, bounds),
+        models::fencing(fencepost_core::harness::fencing::configurations::FIXED, bounds),
         fencing::message::Timer::Heartbeat,
         [1, 2],
     );
     let bounds = compaction::bounds::Bounds { replicas: 2, follower_cleans: true, ..compaction::bounds::Bounds::BASE };
     check(
-        models::compaction(fencepost_core::harness::compaction::configurations::ORACLE, bounds),
+        models::compaction(fencepost_core::harness::compaction::configurations::FIXED, bounds),
         compaction::message::Timer::Tick,
         [0, 1],
     );
     let bounds = replication::bounds::Bounds::THREE;
     check(
-        models::replication(fencepost_core::harness::replication::configurations::ORACLE, bounds),
+        models::replication(fencepost_core::harness::replication::configurations::FIXED, bounds),
         replication::message::Timer::Poll,
         [1, 2],
     );
@@ -60,10 +60,7 @@ fn assert_distinct_hashes<P: Protocol>(protocol: P, depth: usize) {
 fn replication_states_hash_differently() {
     use replication::bounds::Bounds;
     let bounds = Bounds { chosen: 1, crashes: [1; 4], fails: [1; 4], shrinks: 1, ..Bounds::BASE };
-    assert_distinct_hashes(
-        models::replication(fencepost_core::harness::replication::configurations::ORACLE, bounds),
-        7,
-    );
+    assert_distinct_hashes(models::replication(fencepost_core::harness::replication::configurations::FIXED, bounds), 7);
 }
 
 #[test]

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 use std::num::NonZeroU16;
 
-use fencepost_core::harness::replication::configurations::{ORACLE, rules};
+use fencepost_core::harness::replication::configurations::{FIXED, rules};
 use fencepost_core::protocols::replication::Setting;
 use fencepost_core::protocols::replication::bounds::{Bounds, led_by};
 use fencepost_core::protocols::replication::broker::Broker;
@@ -52,7 +52,7 @@ fn id(case: &Case) -> TraceId {
 }
 
 fn trace(case: &Case) -> Document {
-    let mut pair = Pair::new(case, ORACLE);
+    let mut pair = Pair::new(case, FIXED);
     let election = pair.build(case);
     let (setup, leader) = (pair.setup.clone(), pair.broker(A).log);
     let outcome = pair.follow(election);
@@ -73,7 +73,7 @@ fn trace(case: &Case) -> Document {
             case.epochs(A)
         ),
         protocol: Protocol::Replication,
-        variant: ORACLE.to_owned(),
+        variant: FIXED.to_owned(),
         mutant: None,
         holds_for: variants::of(Protocol::Replication).map(|it| it.name).filter(passes).map(str::to_owned).collect(),
         origin: Origin::Written { source: format!("fencepost-model export '{FOLDER}/*'") },

@@ -2,7 +2,7 @@
 //! labelled branches. If some variant fixes a violation, a second trace (its twin) shows the correct responses.
 
 use crate::engine::protocol::Goal;
-use crate::harness::consumer::configurations::{ORACLE, mutants};
+use crate::harness::consumer::configurations::{FIXED, mutants};
 use crate::harness::shared::goal_list::{Broken, Coverage, GoalList};
 use crate::harness::shared::scenario::Scenarios;
 use crate::protocols::consumer::labels::Label;
@@ -88,7 +88,7 @@ const ROWS: &Coverage<Label> = &[
 
 pub(crate) fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("consumer");
-    list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutants::scenarios]).violations());
+    list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(FIXED, &[mutants::scenarios]).violations());
     list.cover_scenarios(ROWS, |_| "docs/protocols/consumers.md");
     list.goals
 }

@@ -24,7 +24,7 @@ impl Tunable for Compaction {
     type Mutant = Mutant;
     type Rules = CompactionRules;
 
-    const FIXED: &'static str = super::ORACLE;
+    const FIXED: &'static str = super::FIXED;
 
     fn mutants() -> Vec<(Self::Mutant, String, &'static str)> {
         mutants()

@@ -17,7 +17,7 @@ use crate::protocols::compaction::{Compaction, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
 /// The name of the fixed variant, which is KIP-534 with our fixes.
-pub const ORACLE: &str = "delete-horizon-repaired";
+pub const FIXED: &str = "delete-horizon-repaired";
 
 /// Returns the rules of the named variant, or `None` if compaction has no such variant.
 #[must_use]
@@ -59,9 +59,9 @@ impl Catalogue for Compaction {
             scenarios::larger,
             mutants::scenarios,
         ];
-        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER, STARTER_2]);
+        let list = List::of(FIXED, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER, STARTER_2]);
         let mut configurations = list.configurations(model);
-        let untraced = List::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, mutants::untraced_scenarios]);
+        let untraced = List::of(FIXED, &[scenarios::snapshots, scenarios::round_events, mutants::untraced_scenarios]);
         configurations.extend(untraced.configurations(model));
         configurations
     }
@@ -71,8 +71,8 @@ impl Catalogue for Compaction {
     }
 
     fn fixed(&self) -> Option<(&'static str, Self)> {
-        let rules = rules(ORACLE).expect("the fixed variant exists");
-        Some((ORACLE, Self::new(Setting { rules, bugs: Bugs::default(), ..self.setting })))
+        let rules = rules(FIXED).expect("the fixed variant exists");
+        Some((FIXED, Self::new(Setting { rules, bugs: Bugs::default(), ..self.setting })))
     }
 
     fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {

@@ -3,7 +3,7 @@
 //! `markers-by-key` has none: it needs a record key with the bytes of a marker's key, and keys in traces are words.
 
 use crate::engine::protocol::Aim;
-use crate::harness::compaction::configurations::ORACLE;
+use crate::harness::compaction::configurations::FIXED;
 use crate::harness::compaction::configurations::mutants::scenarios;
 use crate::harness::shared::goal_list::GoalList;
 use crate::harness::shared::scenario::{Scenarios, Violation};
@@ -14,7 +14,7 @@ use crate::protocols::compaction::mutant::Mutant;
 const ALIKE: &[(Mutant, &str)] = &[(Mutant::StaysAtHorizon, "L6")];
 
 pub(crate) fn goals(list: &mut GoalList) {
-    for Violation { mutant, configuration, properties, sources } in Scenarios::of(ORACLE, &[scenarios]).violations() {
+    for Violation { mutant, configuration, properties, sources } in Scenarios::of(FIXED, &[scenarios]).violations() {
         for &property in properties {
             let id = format!("slip/{mutant}/{}", property.to_lowercase().replace('\'', "-whole"));
             let twin = (!ALIKE.contains(&(mutant, property))).then_some("/repaired");

@@ -26,7 +26,7 @@ impl Tunable for Consumer {
     type Mutant = Mutant;
     type Rules = ConsumerRules;
 
-    const FIXED: &'static str = super::ORACLE;
+    const FIXED: &'static str = super::FIXED;
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()

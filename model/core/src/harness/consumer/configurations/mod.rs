@@ -19,7 +19,7 @@ use crate::protocols::consumer::{Consumer, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
 /// The name of the fixed variant.
-pub const ORACLE: &str = "strict";
+pub const FIXED: &str = "strict";
 /// The name of the variant that models the Java client, from 2.3 to 4.4.
 pub const KIP_320: &str = "kip-320";
 
@@ -71,7 +71,7 @@ impl Catalogue for Consumer {
             scenarios::late_error,
             mutants::scenarios,
         ];
-        List::of(ORACLE, &groups)
+        List::of(FIXED, &groups)
             .with_general(GENERAL)
             .with_starters(KIP_320, [STARTER, STARTER_2])
             .configurations(model)
@@ -117,8 +117,8 @@ fn fixed_variant(Consumer { setting, variant, .. }: &Consumer) -> &'static str {
         _ if broken.memory == EpochMemory::UntilRestart => {
             ConsumerRules { detection: Detection::Validation, memory: EpochMemory::Kept, ..broken }
         }
-        _ => return ORACLE,
+        _ => return FIXED,
     };
     let mut names = variants::of(Protocol::Consumer).map(|variant| variant.name);
-    names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
+    names.find(|name| rules(name) == Some(repaired)).unwrap_or(FIXED)
 }

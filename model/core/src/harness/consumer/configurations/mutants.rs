@@ -1,6 +1,6 @@
 //! The bounds that expose each mutant.
 
-use super::{KIP_320, ORACLE};
+use super::{FIXED, KIP_320};
 use crate::engine::protocol::Tier::Smoke;
 use crate::harness::shared::scenario::Scenarios;
 use crate::protocols::consumer::bounds::{Bounds, LOST, REACTS, RECREATED, Start, read};
@@ -35,34 +35,34 @@ pub(in crate::harness) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     };
     list.add(Smoke, "answer-after-a-seek", bounds)
         .about("the application seeks while a validation request is in flight (KAFKA-8429)")
-        .mutant(ORACLE, Mutant::ReplyAfterSeek)
+        .mutant(FIXED, Mutant::ReplyAfterSeek)
         .violates(&["P5-calm"])
         .citing(&["KAFKA-8429"])
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Smoke, "old-brokers", Bounds { old_brokers: true, ..LOST })
         .about("the brokers are too old to validate a position (KAFKA-8422, KAFKA-9724)")
-        .mutant(ORACLE, Mutant::VersionIgnored)
-        .mutant(ORACLE, Mutant::OldBrokersAwait)
-        .under(&[ORACLE]);
+        .mutant(FIXED, Mutant::VersionIgnored)
+        .mutant(FIXED, Mutant::OldBrokersAwait)
+        .under(&[FIXED]);
     let bounds = Bounds { reset: None, seeks: 1, targets: REACTS, metadata: 1, stale: 0, ..LOST };
     list.add(Smoke, "where-the-logs-part", bounds)
         .about("checks the position and divergent offset in LogTruncationException (KAFKA-10113)")
-        .mutant(ORACLE, Mutant::DivergentAsPosition)
+        .mutant(FIXED, Mutant::DivergentAsPosition)
         .violates(&["P5-exception"])
         .citing(&["KAFKA-10113"])
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Smoke, "new-leader-during-a-reset", Bounds { start: read(2, 1, 0), metadata: 2, ..LOST })
         .about("the leader changes while an offset reset is pending (KAFKA-10123)")
-        .mutant(ORACLE, Mutant::ResetHasPosition)
-        .under(&[ORACLE]);
+        .mutant(FIXED, Mutant::ResetHasPosition)
+        .under(&[FIXED]);
     let bounds =
         Bounds { late_hearing: true, start: read(2, 2, 1), appends: [1, 1, 0], metadata: 2, stale: 1, ..Bounds::BASE };
     list.add(Smoke, "epochs-at-odds", bounds)
         .about("the new leader learns of its election late, and the former leader still acts as leader")
-        .mutant(ORACLE, Mutant::EpochErrorThrown)
-        .mutant(ORACLE, Mutant::CurrentEpochAnswered)
+        .mutant(FIXED, Mutant::EpochErrorThrown)
+        .mutant(FIXED, Mutant::CurrentEpochAnswered)
         .violates(&["P5-calm"])
         .citing(&["KIP-320"])
-        .mutant(ORACLE, Mutant::FollowerAnswers)
-        .under(&[ORACLE]);
+        .mutant(FIXED, Mutant::FollowerAnswers)
+        .under(&[FIXED]);
 }

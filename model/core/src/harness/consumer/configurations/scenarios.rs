@@ -3,7 +3,7 @@
 //!
 //! An array has one number for each of the brokers A, B and C. A pair is an offset and a leader epoch.
 
-use super::{KIP_320, List, ORACLE};
+use super::{FIXED, KIP_320, List};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::consumer::bounds::{Bounds, Commits, LOST, REACTS, RECREATED, Start};
 use crate::protocols::consumer::log::UNDEFINED;
@@ -33,7 +33,7 @@ const LATE: Bounds = Bounds { appends: [1, 2, 0], metadata: 1, ..Bounds::BASE };
 pub(super) fn clients(list: &mut List) {
     list.add(Smoke, "lost-suffix", LOST)
         .about("the new leader lacks a consumed record and appends others, while the former leader keeps running (S20)")
-        .under(&["no-epoch", KIP_320, "librdkafka", "franz-go", ORACLE]);
+        .under(&["no-epoch", KIP_320, "librdkafka", "franz-go", FIXED]);
     list.add(Smoke, "replaced-record", REPLACED)
         .about("two unclean elections replace a consumed record, and the end offset does not show it (S15)")
         .under(&[
@@ -44,21 +44,21 @@ pub(super) fn clients(list: &mut List) {
             "leader-detects",
             "epoch-cache",
             "history-kept",
-            ORACLE,
+            FIXED,
         ]);
     list.add(Smoke, "late-fetch", LATE)
         .about("a fetch response from the old leader arrives after the position was validated with the new one (S16)")
-        .under(&["no-epoch", KIP_320, ORACLE]);
+        .under(&["no-epoch", KIP_320, FIXED]);
     let told = Bounds { reset: None, seeks: 1, targets: REACTS, ..LOST };
     list.add(Smoke, "lost-suffix-no-policy", told)
         .about("the new leader lacks a consumed record, and the application has no reset policy (S20)")
-        .under(&["no-epoch", KIP_320, ORACLE]);
+        .under(&["no-epoch", KIP_320, FIXED]);
     list.add(Smoke, "replaced-record-no-policy", Bounds { reset: None, seeks: 1, targets: REACTS, ..REPLACED })
         .about("two unclean elections replace a consumed record, and the application has no reset policy (S15)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     list.add(Smoke, "late-hearing", Bounds { late_hearing: true, fails: 1, elapses: 1, ..LOST })
         .about("the consumer learns of an election before the new leader does, with a disconnect and a retry back-off")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     let clean = Start { epoch: 0, ends: [2, 2, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
     let clean = Bounds {
         start: clean,
@@ -72,19 +72,19 @@ pub(super) fn clients(list: &mut List) {
     };
     list.add(Smoke, "clean-elections", clean)
         .about("only in-sync replicas are elected, and the consumer can receive stale metadata")
-        .under(&["no-epoch", KIP_320, ORACLE]);
+        .under(&["no-epoch", KIP_320, FIXED]);
     let start = Start { read: 0, ends: [2, 1, 0], committed: Some((2, 0)), ..clean.start };
     list.add(Full, "read-above-the-high-watermark", Bounds { start, clean: 1, unclean: 0, ..Bounds::BASE })
         .about(
             "an application has consumed a record that was not yet replicated, so even a clean election can replace it",
         )
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let replica = Start { epoch: 0, ends: [2, 1, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
     let bounds =
         Bounds { start: replica, preferred: 1, clean: 1, unclean: 1, follows: [1, 1, 0], metadata: 2, ..Bounds::BASE };
     list.add(Smoke, "preferred-replica", bounds)
         .about("the consumer reads from a lagging follower while the leader changes (KIP-392)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     let bounds = Bounds {
         start: Start { ends: [2, 1, 0], high: 2, read: 2, ..EMPTY },
         preferred: 1,
@@ -94,7 +94,7 @@ pub(super) fn clients(list: &mut List) {
     };
     list.add(Smoke, "preferred-replica-lags", bounds)
         .about("the preferred replica's log ends below the consumer's position (KIP-392)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
 }
 
 /// Adds the scenarios for positions that come from a commit or a seek, with and without a leader epoch.
@@ -102,32 +102,32 @@ pub(super) fn positions(list: &mut List) {
     let unread = Bounds { start: Start { committed: Some((2, 0)), ..UNREAD }, ..LOST };
     list.add(Smoke, "committed-with-epoch", unread)
         .about("the consumer starts from a committed offset that has a leader epoch")
-        .under(&["no-epoch", KIP_320, ORACLE]);
+        .under(&["no-epoch", KIP_320, FIXED]);
     let alone = Bounds { start: Start { committed: Some((2, UNDEFINED)), ..UNREAD }, ..unread };
     list.add(Smoke, "committed-without-epoch", alone)
         .about("a committed offset has no leader epoch, so it is not validated (KAFKA-19902)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     list.add(Smoke, "old-message-format", Bounds { old_format: true, ..LOST })
         .about("records have no leader epochs, so positions are not validated")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     let stored =
         Bounds { start: Start { stored: Some((2, 0)), ..UNREAD }, seeks: 1, targets: &[Target::Stored], ..LOST };
     list.add(Smoke, "stored-with-epoch", stored)
         .about("the application seeks to an offset and epoch that it stored outside Kafka")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     list.add(Smoke, "stored-without-epoch", Bounds { targets: &[Target::StoredOffset], ..stored })
         .about("the application seeks to an offset that it stored without an epoch, so a truncation goes unnoticed")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     list.add(Smoke, "stored-no-policy", Bounds { reset: None, targets: &[Target::Stored, Target::Nearest], ..stored })
         .about("an application without a reset policy returns to its stored position with seek or seekToNearest")
-        .under(&["seek-to-nearest", ORACLE]);
+        .under(&["seek-to-nearest", FIXED]);
     let end = Bounds { start: UNREAD, targets: &[Target::End], metadata: 2, ..LOST };
     list.add(Smoke, "log-end", end)
         .about("the application seeks to the end, and the log is truncated before it reads a record")
-        .under(&["list-offsets-epoch", KIP_320, ORACLE]);
+        .under(&["list-offsets-epoch", KIP_320, FIXED]);
     list.add(Smoke, "log-end-no-policy", Bounds { reset: None, ..end })
         .about("the log is truncated after a seek to the end, and the application has no reset policy")
-        .under(&["list-offsets-epoch", KIP_320, ORACLE]);
+        .under(&["list-offsets-epoch", KIP_320, FIXED]);
     let start = Start { ends: [2, 2, 0], ..end.start };
     list.add(
         Full,
@@ -135,14 +135,14 @@ pub(super) fn positions(list: &mut List) {
         Bounds { start: Start { alone: false, ..start }, clean: 1, unclean: 0, ..end },
     )
     .about("the application seeks to the log end, which stays in range after a clean election")
-    .under(&[ORACLE]);
+    .under(&[FIXED]);
     let seek = Bounds { seeks: 1, targets: &[Target::Offset(2)], metadata: 1, stale: 0, appends: [0, 2, 0], ..LOST };
     list.add(Smoke, "seek-to-offset", seek)
         .about("the application seeks to an offset without an epoch, and the record before it is truncated")
-        .under(&["leader-detects", "leader-detects-not-after-seek", "epoch-cache", "history-kept", ORACLE]);
+        .under(&["leader-detects", "leader-detects-not-after-seek", "epoch-cache", "history-kept", FIXED]);
     list.add(Smoke, "seek-with-epoch", Bounds { targets: &[Target::Pair(2, 0)], ..seek })
         .about("the application seeks to an offset with its epoch, and the record before it is truncated")
-        .under(&["leader-detects-not-after-seek", KIP_320, ORACLE]);
+        .under(&["leader-detects-not-after-seek", KIP_320, FIXED]);
     let restart = Bounds { commits: 1, restarts: 1, metadata: 2, stale: 0, ..LOST };
     let bounds = Bounds {
         start: Start { ends: [1, 1, 0], high: 1, read: 1, ..EMPTY },
@@ -153,13 +153,13 @@ pub(super) fn positions(list: &mut List) {
     };
     list.add(Smoke, "restart-on-old-metadata", bounds)
         .about("a restarted consumer has a committed epoch, and its first metadata names an older leader")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     list.add(Smoke, "restart", restart)
         .about("the application commits its offset and epoch, and restarts")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     list.add(Smoke, "restart-without-epoch", Bounds { committed: Commits::OffsetAlone, ..restart })
         .about("the application commits its offset without an epoch, and restarts (KAFKA-19902)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
 }
 
 /// Adds the scenarios for the designs in the KIP-320 discussion, where one response cannot locate the divergence.
@@ -190,7 +190,7 @@ pub(super) fn divergence(list: &mut List) {
     };
     list.add(Full, "three-brokers", several)
         .about("two out-of-sync brokers are elected in turn, then the first leader returns (KIP-320 discussion)")
-        .under(&["epoch-cache", ORACLE]);
+        .under(&["epoch-cache", FIXED]);
     let pair = Bounds { unclean: 3, appends: [2, 2, 0], metadata: 3, counts: true, elapses: 1, ..Bounds::BASE };
     list.add(Full, "several-truncations", pair)
         .about("compares ways to locate the divergence after three unclean elections")
@@ -201,19 +201,19 @@ pub(super) fn divergence(list: &mut List) {
             "pair-latest",
             "epoch-cache",
             "history-kept",
-            ORACLE,
+            FIXED,
         ]);
     let bounds = Bounds { commits: 1, restarts: 1, unclean: 2, counts: false, ..pair };
     list.add(Full, "several-truncations-and-restart", bounds)
         .about("the application commits and restarts around two unclean elections, which loses a cached epoch history")
-        .under(&["epoch-cache", "history-kept", ORACLE]);
+        .under(&["epoch-cache", "history-kept", FIXED]);
 }
 
 /// Adds the scenarios for recreated topics and for transactions.
 pub(super) fn others(list: &mut List) {
     list.add(Smoke, "topic-created-anew", RECREATED)
         .about("the topic is deleted and recreated, so its leader epochs start again at 0")
-        .under(&["leader-epoch-alone", "partition-epoch", KIP_320, "franz-go", ORACLE]);
+        .under(&["leader-epoch-alone", "partition-epoch", KIP_320, "franz-go", FIXED]);
     let transaction = Bounds {
         read_committed: true,
         transactions: 1,
@@ -224,13 +224,13 @@ pub(super) fn others(list: &mut List) {
     };
     list.add(Smoke, "lost-marker", transaction)
         .about("an unclean election truncates a transaction marker (KAFKA-20716)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
     let synced = Start { epoch: 0, ends: [1, 1, 0], alone: false, high: 1, read: 1, committed: None, stored: None };
     let bounds =
         Bounds { start: synced, clean: 2, unclean: 0, follows: [1, 2, 0], metadata: 2, appends: [0; 3], ..transaction };
     list.add(Smoke, "marker-and-clean-elections", bounds)
         .about("a read_committed consumer reads a transaction during clean elections")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
 }
 
 /// Adds the scenario for `docs/findings/late-out-of-range.md`.
@@ -240,5 +240,5 @@ pub(super) fn late_error(list: &mut List) {
         Bounds { brokers: 3, start, preferred: 1, clean: 1, unclean: 0, appends: [0; 3], metadata: 1, ..Bounds::BASE };
     list.add(Full, "late-out-of-range", bounds)
         .about("a lagging preferred replica's error arrives after a clean election (KIP-392)")
-        .under(&[KIP_320, ORACLE]);
+        .under(&[KIP_320, FIXED]);
 }

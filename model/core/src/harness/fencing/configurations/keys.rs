@@ -24,7 +24,7 @@ impl Tunable for Fencing {
     type Mutant = Mutant;
     type Rules = FencingRules;
 
-    const FIXED: &'static str = super::ORACLE;
+    const FIXED: &'static str = super::FIXED;
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {
         mutants()

@@ -39,18 +39,18 @@ const GENERAL: Bounds = Bounds { topics: Topics { t: 1, u: 0 }, targets: 0, comm
 const STARTER: Bounds = Bounds { targets: 1, sessions: 1, ..Bounds::BASE };
 
 /// The name of the fixed variant. It supplies the correct responses for each counterexample.
-pub const ORACLE: &str = "assignment-epoch-owned";
+pub const FIXED: &str = "assignment-epoch-owned";
 
 /// The rules of the fixed variant.
 #[must_use]
 pub fn fixed_rules() -> FencingRules {
-    rules(ORACLE).expect("the fixed variant exists")
+    rules(FIXED).expect("the fixed variant exists")
 }
 
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [scenarios::base, scenarios::larger, mutants::scenarios];
-        List::of(ORACLE, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER; 2]).configurations(model)
+        List::of(FIXED, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER; 2]).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {
@@ -65,7 +65,7 @@ impl Catalogue for Fencing {
         } else {
             Setting { rules: fixed_rules(), bugs: Bugs::default(), ..broken }
         };
-        Some((ORACLE, Self::new(setting)))
+        Some((FIXED, Self::new(setting)))
     }
 
     /// True if two actions stand for the same choice. Commits must also have the same id, and new targets the same
@@ -89,7 +89,7 @@ mod tests {
     use crate::engine::protocol::Tier::Smoke;
 
     fn list(variants: &[&'static str]) {
-        let mut list = List::of(ORACLE, &[]);
+        let mut list = List::of(FIXED, &[]);
         list.add(Smoke, "base", Bounds::BASE).about("a test").under(variants);
         list.configurations(model);
     }

@@ -5,8 +5,8 @@
 
 use fencepost_fixtures::variants::Release;
 
+use super::FIXED;
 use super::List;
-use super::ORACLE;
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::fencing::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
 use crate::protocols::fencing::partitions::Topics;
@@ -32,7 +32,7 @@ pub(super) fn base(list: &mut List) {
 
 /// Adds the scenarios that extend the base bounds in one dimension each.
 pub(super) fn larger(list: &mut List) {
-    for variant in ["kafka-4.4", ORACLE] {
+    for variant in ["kafka-4.4", FIXED] {
         list.add(Smoke, "one-lost-answer", Bounds { give_ups: 1, ..SMALL })
             .about("one heartbeat times out, and the client sends a full request next")
             .under(&[variant]);
@@ -78,7 +78,7 @@ pub(super) fn larger(list: &mut List) {
 /// Adds scenarios with more commits, partitions, members or target changes than the base.
 fn spent(list: &mut List) {
     let base = Bounds::BASE;
-    for variant in [ORACLE, "kafka-4.4"] {
+    for variant in [FIXED, "kafka-4.4"] {
         list.add(Full, "two-commits", Bounds { commits: 2, ..base })
             .about("a commit overtakes an earlier commit that has an older epoch")
             .under(&[variant]);
@@ -103,14 +103,14 @@ fn spent(list: &mut List) {
         .under(&["kafka-4.2"]);
     list.add(Full, "three-commits", Bounds { commits: 3, ..base })
         .about("the largest configuration: three delayed commits per consumer")
-        .under(&[ORACLE]);
-    list.add(Full, "three-targets", Bounds { targets: 3, ..base }).about("three revocations in a row").under(&[ORACLE]);
+        .under(&[FIXED]);
+    list.add(Full, "three-targets", Bounds { targets: 3, ..base }).about("three revocations in a row").under(&[FIXED]);
     list.add(Full, "three-members-without-commits", Bounds { members: 3, commits: 0, ..base })
         .about("three members rebalance without commits")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "fail-over-two-targets", Bounds { fail_overs: 1, ..base })
         .about("the coordinator fails over during a revocation")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
 }
 
 /// Adds scenarios that combine faults, such as a lost response and a timeout, or a timeout and a commit.
@@ -118,29 +118,29 @@ fn faults(list: &mut List) {
     let narrow = Bounds { topics: ONE_PARTITION, ..SMALL };
     list.add(Smoke, "one-lost-answer-and-rebalance-timer", Bounds { give_ups: 1, rebalances: 1, ..narrow })
         .about("a delayed heartbeat makes a member miss its revocation, and the rebalance timeout removes the member")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "one-lost-answer-two-targets", Bounds { give_ups: 1, targets: 2, ..narrow })
         .about("a delayed heartbeat reports partitions that the member no longer owns")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "two-lost-answers", Bounds { give_ups: 2, ..narrow })
         .about("two heartbeats time out per client")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds { outside: 2, stuck: true, assign_step: true, give_ups: 1, ..narrow };
     list.add(Full, "stuck-after-a-lost-answer", bounds)
         .about("an outdated heartbeat releases a partition that the client then takes and keeps, so its commits fail")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Smoke, "rebalance-timer-two-targets", Bounds { rebalances: 1, targets: 2, ..SMALL })
         .about("the rebalance timeout expires for a slow member")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Smoke, "session-timer-and-commit", Bounds { sessions: 1, commits: 1, ..narrow })
         .about("a commit arrives after its member was removed")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "leave-and-return-and-commit", Bounds { leaves: 1, returns: 1, commits: 1, ..narrow })
         .about("a commit arrives after its member left and rejoined")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Smoke, "session-timer-and-fetch", Bounds { sessions: 1, fetches: 1, ..narrow })
         .about("an offset fetch arrives after its member was removed or got a new epoch")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
 }
 
 /// Adds scenarios for static members, subscription changes and a full group.
@@ -148,24 +148,24 @@ fn members(list: &mut List) {
     let narrow = Bounds { topics: ONE_PARTITION, ..SMALL };
     list.add(Smoke, "full-group", Bounds { members: 3, outside: 1, max_size: 2, ..narrow })
         .about("a full group rejects a third member with a fatal error, so fenced-client-rejoins (L5) fails")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "two-static-members", Bounds { statics: 3, leaves: 1, restarts: 1, sessions: 1, ..narrow })
         .about("two static members restart with new member ids, and sessions time out")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(
         Smoke,
         "static-leave-and-lost-answer",
         Bounds { statics: 1, leaves: 1, give_ups: 1, targets: 0, ..narrow },
     )
     .about("a delayed heartbeat arrives after a static member left temporarily")
-    .under(&[ORACLE]);
+    .under(&[FIXED]);
     list.add(Smoke, "static-leave-and-rebalance-timer", Bounds { statics: 1, leaves: 1, rebalances: 1, ..narrow })
         .about("the rebalance timeout expires for a member that left temporarily")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 1, give_ups: 1, ..SMALL };
     list.add(Full, "smaller-subscription-and-lost-answer", bounds)
         .about("a subscription shrinks while an older heartbeat is in flight")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds {
         members: 1,
         outside: 1,
@@ -179,19 +179,19 @@ fn members(list: &mut List) {
     };
     list.add(Smoke, "alone-with-smaller-subscription", bounds)
         .about("a single member unsubscribes before it applies its assignment; a delayed join restores the partition at the same target epoch, so group-epochs-monotonic (S6) fails")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds =
         Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 2, interval: true, targets: 0, commits: 1, ..SMALL };
     list.add(Smoke, "two-subscriptions-and-interval", bounds)
         .about("a subscription changes back during the assignment interval, and a revoked partition returns at the same epoch, so group-epochs-monotonic (S6) fails")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds { statics: 1, leaves: 1, restarts: 1, give_ups: 1, targets: 0, ..narrow };
     list.add(Smoke, "static-restart-and-lost-answer", bounds)
         .about("a delayed heartbeat carries a static member's previous member id")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Smoke, "two-subscriptions", Bounds { topics: Topics { t: 1, u: 1 }, subscriptions: 2, ..SMALL })
         .about("a member changes its subscription twice")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let alone = Bounds { members: 1, topics: Topics { t: 1, u: 1 }, targets: 0, commits: 0, ..Bounds::BASE };
     list.add(Full, "late-subscription", Bounds { subscriptions: 2, give_ups: 1, rebalances: 1, ..alone })
         .about("a late heartbeat restores an old subscription while the member is revoking a partition")
@@ -206,7 +206,7 @@ fn releases(list: &mut List) {
     let upgrade = Bounds { other: Some(Release::V4_2), fail_overs: 2, targets: 1, ..Bounds::BASE };
     let reason =
         "the coordinator fails over to Kafka 4.2 and back; 4.2 writes no assignment epochs and uses the strict check";
-    list.add(Smoke, "rollback", Bounds { topics: ONE_PARTITION, ..upgrade }).about(reason).under(&[ORACLE]);
+    list.add(Smoke, "rollback", Bounds { topics: ONE_PARTITION, ..upgrade }).about(reason).under(&[FIXED]);
     list.add(Smoke, "rollback", upgrade).about(reason).under(&["kafka-4.4"]);
     list.add(Smoke, "transaction", Bounds { transactions: 1, commits: 0, topics: ONE_PARTITION, ..ONE_TARGET })
         .about("before KIP-1319, a stale transactional commit gets ILLEGAL_GENERATION")

@@ -11,7 +11,7 @@ mod mutants;
 use fencepost_fixtures::KafkaError;
 
 use crate::engine::protocol::{Aim, Goal};
-use crate::harness::fencing::configurations::ORACLE;
+use crate::harness::fencing::configurations::FIXED;
 use crate::harness::shared::goal_list::{Coverage, GoalList};
 use crate::protocols::fencing::labels::Label;
 
@@ -90,10 +90,10 @@ pub fn goals() -> Vec<Goal> {
     }
     mutants::goals(&mut list);
     for (bounds, labels) in COVERAGE {
-        list.cover_rows(&format!("{ORACLE}/{bounds}"), labels, &["KIP-848", "KIP-1251"]);
+        list.cover_rows(&format!("{FIXED}/{bounds}"), labels, &["KIP-848", "KIP-1251"]);
     }
     // The target never changes here, so the member reaches this label by replacing one topic with another.
-    let (configuration, aim) = (format!("{ORACLE}/two-subscriptions-and-interval"), vec![Label::UnrevokedStrip.into()]);
+    let (configuration, aim) = (format!("{FIXED}/two-subscriptions-and-interval"), vec![Label::UnrevokedStrip.into()]);
     list.add("subscription-replaces-its-topic", &configuration, Aim::Label(aim), &["KIP-848"], None);
     list.goals
 }

@@ -3,7 +3,7 @@
 
 use strum::EnumMessage;
 
-use crate::harness::fencing::configurations::ORACLE;
+use crate::harness::fencing::configurations::FIXED;
 use crate::harness::fencing::configurations::mutants;
 use crate::harness::shared::goal_list::GoalList;
 use crate::harness::shared::scenario::{Scenarios, Violation};
@@ -11,7 +11,7 @@ use crate::protocols::fencing::mutant::Mutant;
 
 /// Requests one trace for each planted bug (mutant) and each property that it violates.
 pub(crate) fn goals(list: &mut GoalList) {
-    let mut violations = Scenarios::of(ORACLE, &[mutants::scenarios]).violations();
+    let mut violations = Scenarios::of(FIXED, &[mutants::scenarios]).violations();
     violations.sort_by_key(|violation| violation.mutant as usize);
     for Violation { mutant, configuration, properties, sources } in violations {
         for property in properties {

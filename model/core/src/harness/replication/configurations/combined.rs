@@ -1,6 +1,6 @@
 //! Larger configurations, which combine several faults or raise one bound, and clusters of mixed versions.
 
-use super::{KAFKA, List, ORACLE};
+use super::{FIXED, KAFKA, List};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
 use crate::protocols::replication::mutant::Mutant;
@@ -20,7 +20,7 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Full, "three-records", bounds)
         .about("three brokers, one preferred leader election and three records")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     let bounds = Bounds {
         preferred: 1,
         fences: 1,
@@ -33,7 +33,7 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Full, "one-record-by-one", bounds)
         .about("brokers apply one metadata record at a time, so lost-ack cannot occur")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     let bounds = Bounds {
         chosen: 3,
         epochs: 3,
@@ -43,18 +43,18 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Full, "three-epochs", bounds)
         .about("three brokers share one record, and any ISR member can win each of three elections")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "two-failures", Bounds { fences: 2, epochs: 3, writes: [1, 0, 0, 0], min_isr: 1, ..Bounds::THREE })
         .about("the controller fences two of three brokers")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds { chosen: 1, epochs: 1, writes: [1, 0, 0, 0], fails: [1, 1, 0, 0], ..Bounds::THREE };
     list.add(Full, "late-requests", bounds)
         .about("followers' requests time out, and the leader still handles them later")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     let bounds = Bounds { chosen: 1, epochs: 1, shrinks: 1, writes: [1, 0, 0, 0], min_isr: 1, ..Bounds::THREE };
     list.add(Full, "leaves-and-joins", bounds)
         .about("lagging replicas leave and rejoin the ISR while the leader changes")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds {
         crashes: [1, 1, 0, 0],
         unfences: 1,
@@ -66,7 +66,7 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Smoke, "two-brokers-crash", bounds)
         .about("each of two brokers can crash and restart from its checkpointed high watermark")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     let bounds = Bounds {
         crashes: [1, 1, 0, 0],
         lossy: 0b11,
@@ -78,12 +78,12 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Full, "two-brokers-lossy", bounds)
         .about("each of two brokers can crash and lose its whole log")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds =
         Bounds { fences: 1, unfences: 1, shutdowns: 1, unclean: 1, epochs: 4, writes: [1, 1, 0, 0], ..Bounds::BASE };
     list.add(Full, "unclean-elections", bounds)
         .about("two brokers with an unclean election and a controlled shutdown")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds {
         shutdowns: 1,
         unfences: 1,
@@ -95,7 +95,7 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Smoke, "controlled-shutdown", bounds)
         .about("the leader performs a controlled shutdown, stops and restarts")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     let bounds = Bounds {
         min_isr: 2,
         elr: true,
@@ -111,7 +111,7 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Smoke, "last-known-leader", bounds)
         .about("both brokers lose their logs, so the ISR and the eligible leader replicas become empty")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds {
         chosen: 1,
         fences: 1,
@@ -125,7 +125,7 @@ pub(super) fn larger(list: &mut List) {
     };
     list.add(Full, "comes-to-rest", bounds)
         .about("two brokers run until they are idle; the ISR and the high watermark must recover")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
 }
 
 /// Adds clusters of mixed versions (`docs/protocols/replication.md` 2.12) and a damaged `leader-epoch-checkpoint`
@@ -174,5 +174,5 @@ pub(super) fn mixed(list: &mut List) {
     };
     list.add(Full, "epoch-checkpoint-damaged", damaged)
         .about("a broker restarts with a damaged leader-epoch-checkpoint file")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
 }

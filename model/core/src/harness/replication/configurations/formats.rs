@@ -4,7 +4,7 @@
 //! A broker with an old message format keeps no leader epochs, even if the records that it copies have them. It
 //! therefore truncates to its high watermark, which can lie inside a batch.
 
-use super::{List, ORACLE};
+use super::{FIXED, List};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
 
@@ -12,10 +12,10 @@ use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
 pub(super) fn formats(list: &mut List) {
     list.add(Smoke, "lost-message-in-an-old-format", Bounds { old_formats: 0b01, ..LOST_MESSAGE })
         .about("the leader's message format has no epochs, so a follower truncates to its high watermark")
-        .under(&["kip-320", ORACLE]);
+        .under(&["kip-320", FIXED]);
     list.add(Smoke, "lost-message-in-old-formats", Bounds { old_formats: 0b11, ..LOST_MESSAGE })
         .about("both brokers use a message format without leader epochs")
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds {
         start: Start { leader: 1, ..Bounds::BASE.start },
         old_formats: 0b01,
@@ -26,7 +26,7 @@ pub(super) fn formats(list: &mut List) {
     };
     list.add(Smoke, "format-goes-back", bounds)
         .about("a leader with an old message format succeeds one that wrote leader epochs (KAFKA-7601)")
-        .under(&["kip-320", ORACLE]);
+        .under(&["kip-320", FIXED]);
     let bounds = Bounds {
         start: Start { leader: 1, records: 1, isr: 0b10, checkpointed: true },
         old_formats: 0b10,
@@ -42,9 +42,9 @@ pub(super) fn formats(list: &mut List) {
     };
     list.add(Smoke, "middle-of-a-batch", bounds)
         .about("a follower without epochs restarts with its high watermark inside one of the leader's batches")
-        .under(&[ORACLE, "batch-base-after-cut"]);
+        .under(&[FIXED, "batch-base-after-cut"]);
     let bounds = Bounds { chosen: 3, epochs: 3, writes: [4, 2, 0, 0], pairs: 0b11, offsets: 6, ..Bounds::BASE };
     list.add(Full, "batches-of-two", bounds)
         .about("batches have two records, and truncation by leader epoch never splits one")
-        .under(&["kip-320", ORACLE]);
+        .under(&["kip-320", FIXED]);
 }

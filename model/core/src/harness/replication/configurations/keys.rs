@@ -17,7 +17,7 @@ impl Tunable for Replication {
     type Mutant = Mutant;
     type Rules = ReplicationRules;
 
-    const FIXED: &'static str = super::ORACLE;
+    const FIXED: &'static str = super::FIXED;
 
     fn mutants() -> Vec<(Self::Mutant, String, &'static str)> {
         mutants()

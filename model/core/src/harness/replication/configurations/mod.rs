@@ -24,7 +24,7 @@ use crate::protocols::replication::{Replication, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
 /// The name of the fixed variant.
-pub const ORACLE: &str = "proposal-kept";
+pub const FIXED: &str = "proposal-kept";
 /// The name of the variant that fixes only the loss of acknowledged records after a leader's re-election
 /// (docs/findings/lost-ack.md).
 pub const RENEWED: &str = "remote-state-renewed";
@@ -97,13 +97,13 @@ impl Catalogue for Replication {
             simulated::simulated,
             mutants::scenarios,
         ];
-        let mut list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters(KAFKA, [STARTER, STARTER_2]);
+        let mut list = List::of(FIXED, &groups).with_general(GENERAL).with_starters(KAFKA, [STARTER, STARTER_2]);
         list.add(Tier::Full, THREE_BROKER_STARTER, STARTER_3_BROKERS)
             .about("a starter with three brokers and min.insync.replicas=2")
             .under(&[KAFKA]);
         let mut configurations = list.configurations(model);
         configurations.extend(
-            Scenarios::of(ORACLE, &[mutants::untraced_scenarios, scenarios::split_fetches, scenarios::resends])
+            Scenarios::of(FIXED, &[mutants::untraced_scenarios, scenarios::split_fetches, scenarios::resends])
                 .configurations(model),
         );
         configurations
@@ -116,9 +116,9 @@ impl Catalogue for Replication {
     fn fixed(&self) -> Option<(&'static str, Self)> {
         // Turn off the old message formats too, because the fixed variant needs leader epochs in the records.
         let bounds = Bounds { old_formats: 0, ..self.setting.bounds };
-        let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
+        let rules = [rules(FIXED).expect("the fixed variant exists"); MAX_BROKERS];
         let setting = Setting { rules, others: [None; MAX_BROKERS], bugs: Bugs::default(), bounds };
-        Some((ORACLE, Self::new(setting)))
+        Some((FIXED, Self::new(setting)))
     }
 
     fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
@@ -140,16 +140,16 @@ mod tests {
     #[test]
     #[should_panic(expected = "crashes includes broker C")]
     fn a_bound_for_a_missing_broker_panics() {
-        let mut list = List::of(ORACLE, &[]);
-        list.add(Smoke, "base", Bounds { crashes: [0, 0, 1, 0], ..Bounds::BASE }).about("a test").under(&[ORACLE]);
+        let mut list = List::of(FIXED, &[]);
+        list.add(Smoke, "base", Bounds { crashes: [0, 0, 1, 0], ..Bounds::BASE }).about("a test").under(&[FIXED]);
         list.configurations(model);
     }
 
     #[test]
     #[should_panic(expected = "missing broker 2")]
     fn a_variant_for_a_missing_broker_panics() {
-        let mut list = List::of(ORACLE, &[]);
-        list.add(Smoke, "base", Bounds::BASE).about("a test").under(&[ORACLE]).with_broker(2, "kip-101");
+        let mut list = List::of(FIXED, &[]);
+        list.add(Smoke, "base", Bounds::BASE).about("a test").under(&[FIXED]).with_broker(2, "kip-101");
         list.configurations(model);
     }
 }

@@ -3,7 +3,7 @@
 //! They compare the truncation rules for future replicas from the review of KIP-279
 //! (`docs/protocols/replication.md` 2.10).
 
-use super::{KAFKA, List, ORACLE};
+use super::{FIXED, KAFKA, List};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, Start, led_by};
 
@@ -24,15 +24,15 @@ pub(super) fn moves(list: &mut List) {
     };
     list.add(Smoke, "disk-away", bounds)
         .about("the current replica truncates while the future replica's disk is offline (review of KIP-279)")
-        .under(&[MARKED, ORACLE]);
+        .under(&[MARKED, FIXED]);
     let bounds = Bounds { chosen: 2, epochs: 2, writes: [2, 2, 0, 0], offsets: 2, moves: 0b10, ..Bounds::BASE };
     list.add(Smoke, "epoch-that-the-current-replica-lost", bounds)
         .about("the current replica lacks the future replica's latest epoch, so one lookup is not enough")
-        .under(&[ASKS_ONCE, ORACLE]);
+        .under(&[ASKS_ONCE, FIXED]);
     let bounds = Bounds { chosen: 1, epochs: 1, writes: [2, 1, 0, 0], moves: 0b11, outages: 1, ..Bounds::BASE };
     list.add(Full, "both-move", bounds)
         .about("both replicas move to another disk while a disk goes offline and the leader changes")
-        .under(&[MARKED, ASKS_ONCE, ORACLE]);
+        .under(&[MARKED, ASKS_ONCE, FIXED]);
     let bounds = Bounds {
         min_isr: 2,
         start: led_by(1, 1, 0b11),
@@ -45,12 +45,12 @@ pub(super) fn moves(list: &mut List) {
     };
     list.add(Full, "stale-future-replica", bounds)
         .about("a follower truncates during a move between log directories, but its future replica does not")
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     list.add(
         Full,
         "move-in-an-empty-epoch",
         Bounds { chosen: 1, epochs: 1, writes: [0; 4], moves: 0b10, ..Bounds::BASE },
     )
     .about("a new leader moves its replica to another disk before its first append (KAFKA-15608)")
-    .under(&[KAFKA, ORACLE]);
+    .under(&[KAFKA, FIXED]);
 }

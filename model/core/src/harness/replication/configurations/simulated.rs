@@ -3,7 +3,7 @@
 //! Walks that find no violation prove nothing. The matrix only records their result and the number of states that they
 //! visit.
 
-use super::{KAFKA, List, ORACLE};
+use super::{FIXED, KAFKA, List};
 use crate::engine::protocol::Tier::Full;
 use crate::engine::protocol::Walks;
 use crate::protocols::replication::bounds::Bounds;
@@ -31,18 +31,18 @@ pub(super) fn simulated(list: &mut List) {
     list.add(Full, "three-brokers-all-faults", faults)
         .about("three brokers with elections, fencing, shutdowns, crashes and request timeouts")
         .sampled(WALKS)
-        .under(&[KAFKA, ORACLE]);
+        .under(&[KAFKA, FIXED]);
     list.add(Full, "three-brokers-lossy", Bounds { elr: true, lossy: 0b111, damages: 0, ..faults })
         .about("three brokers with all faults, crashes that lose records, and eligible leader replicas")
         .sampled(WALKS)
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     list.add(Full, "three-brokers-unclean", Bounds { unclean: 1, lossy: 0b111, ..faults })
         .about("three brokers with all faults, crashes that lose records, and an unclean election")
         .sampled(WALKS)
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
     let bounds = Bounds { crashes: [0; 4], stops: 0, moves: 0b111, outages: 1, pairs: 0b001, ..faults };
     list.add(Full, "three-brokers-move", bounds)
         .about("three brokers move their replicas to other disks, with all faults except crashes")
         .sampled(WALKS)
-        .under(&[ORACLE]);
+        .under(&[FIXED]);
 }

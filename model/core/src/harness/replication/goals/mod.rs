@@ -6,7 +6,7 @@
 mod coverage;
 
 use crate::engine::protocol::{Aim, Goal};
-use crate::harness::replication::configurations::{ORACLE, mutants};
+use crate::harness::replication::configurations::{FIXED, mutants};
 use crate::harness::shared::goal_list::{Broken, GoalList};
 use crate::harness::shared::scenario::Scenarios;
 
@@ -63,7 +63,7 @@ pub(crate) fn goals() -> Vec<Goal> {
     for (id, configuration, property, rests_on) in FINDINGS {
         list.add(id, configuration, Aim::Violation(property), rests_on, Some("-twin"));
     }
-    list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutants::scenarios]).violations());
+    list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(FIXED, &[mutants::scenarios]).violations());
     list.cover_scenarios(coverage::ROWS, |section| match section.split('.').next() {
         Some("1" | "2") => "docs/protocols/replication.md",
         _ => "docs/protocols/replication-leader.md",
