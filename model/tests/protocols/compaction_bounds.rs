@@ -6,7 +6,7 @@ use fencepost_core::harness::compaction::configurations::{FIXED, rules};
 use fencepost_core::protocols::compaction::Compaction;
 use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
-use fencepost_core::protocols::compaction::labels::Trail;
+use fencepost_core::protocols::compaction::labels::Labels;
 use fencepost_core::protocols::compaction::message::{Msg, Timer};
 use fencepost_core::protocols::compaction::mutant::Mutant;
 use fencepost_core::protocols::compaction::recovery::Moment;
@@ -90,8 +90,12 @@ fn a_truncated_marker_is_written_again_with_the_same_result() {
 fn a_consumer_reads_the_second_record_of_a_cleaned_batch_at_its_own_offset() {
     let pair = Timer::WritePair { first: false, second: false };
     let run = Run::new(Bounds { keys: 2, pairs: true, ..Bounds::BASE }, &[pair, VALUE, Timer::Roll, CLEAN]);
-    let read =
-        run.state().actors.broker.read(&run.world.protocol.setting, Isolation::ReadCommitted, 0, &mut Trail::default());
+    let read = run.state().actors.broker.read(
+        &run.world.protocol.setting,
+        Isolation::ReadCommitted,
+        0,
+        &mut Labels::default(),
+    );
     let Msg::Fetched { batch: Some(batch), .. } = read else { panic!("nothing was read") };
     assert_eq!(batch.keyed().map(|(offset, record)| (offset, record.key)).collect::<Vec<_>>(), [(1, 1)]);
 }

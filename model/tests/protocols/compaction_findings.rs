@@ -8,7 +8,7 @@ use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::batch::NONE;
 use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
 use fencepost_core::protocols::compaction::broker::Broker;
-use fencepost_core::protocols::compaction::labels::Trail;
+use fencepost_core::protocols::compaction::labels::Labels;
 use fencepost_core::protocols::compaction::message::{Msg, Timer};
 
 struct Log {
@@ -43,7 +43,7 @@ impl Log {
     fn reads(&self, mut from: u8) -> Vec<String> {
         let mut read = Vec::new();
         loop {
-            match self.broker.read(&self.setting, Isolation::ReadCommitted, from, &mut Trail::default()) {
+            match self.broker.read(&self.setting, Isolation::ReadCommitted, from, &mut Labels::default()) {
                 Msg::Fetched { batch, next, end, .. } if from < end && next > from => {
                     read.extend(batch.as_ref().map(words::batch));
                     from = next;

@@ -2,7 +2,7 @@
 //! `docs/protocols/replication.md` 1.3.
 
 use fencepost_core::protocols::replication::epochs::{EpochEnd, Epochs};
-use fencepost_core::protocols::replication::labels::Trail;
+use fencepost_core::protocols::replication::labels::Labels;
 
 type Entry = (i8, i8);
 type Entries = &'static [Entry];
@@ -10,7 +10,7 @@ type Entries = &'static [Entry];
 fn cache(entries: &[(i8, i8)]) -> Epochs {
     let mut epochs = Epochs::default();
     for (epoch, start) in entries {
-        epochs.assign(*epoch, *start, &mut Trail::default());
+        epochs.assign(*epoch, *start, &mut Labels::default());
     }
     assert!(epochs.iter().eq(entries.iter().copied()));
     epochs
@@ -29,7 +29,7 @@ fn assigning_an_epoch_removes_conflicting_entries() {
     ];
     for (before, (epoch, start), after) in rows {
         let mut epochs = cache(before);
-        epochs.assign(*epoch, *start, &mut Trail::default());
+        epochs.assign(*epoch, *start, &mut Labels::default());
         assert!(epochs.iter().eq(after.iter().copied()), "{before:?} assign {epoch} {start}: {epochs:?}");
     }
 }
@@ -61,7 +61,7 @@ fn an_epoch_ends_where_the_next_known_one_starts() {
         (&[], 0, 2, (-1, -1)),
     ];
     for (entries, log_end, asked, (epoch, end)) in rows {
-        let found = cache(entries).end_of(*asked, *log_end, &mut Trail::default());
+        let found = cache(entries).end_of(*asked, *log_end, &mut Labels::default());
         assert_eq!(found, EpochEnd { epoch: *epoch, end: *end }, "{entries:?} asked {asked}");
     }
 }

@@ -10,7 +10,7 @@ use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::batch::{Batch, Kind, NONE, Record, UNKEYED};
 use fencepost_core::protocols::compaction::bounds::{Bounds, Grain, Isolation};
 use fencepost_core::protocols::compaction::broker::{Broker, Role};
-use fencepost_core::protocols::compaction::labels::Trail;
+use fencepost_core::protocols::compaction::labels::Labels;
 use fencepost_core::protocols::compaction::log::Log;
 use fencepost_core::protocols::compaction::message::{Msg, Timer};
 use fencepost_core::protocols::compaction::mutant::Mutant;
@@ -365,7 +365,7 @@ impl Interpreter {
         }
         // The model computes the dirty ratio from batch counts, but a trace uses bytes. No log has a ratio above 100
         // per cent.
-        let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
+        let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Labels::default());
         let range = round::dirty_range(setting.bugs, &broker.log, range);
         let dirty = replica.is_dirtier_than(&setting.rules, range, percent);
         setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
@@ -496,13 +496,13 @@ impl Interpreter {
         let mut left = read.batches.unwrap_or(u32::MAX);
         while left > 0 {
             left -= 1;
-            let trail = &mut Trail::default();
+            let labels = &mut Labels::default();
             // Without `batches`, a response has all readable batches of its segment. An entry then ends the search
             // too early only if the response stops below that entry's last stable offset.
             let response = if read.batches.is_some() || self.is_stopped_by_entry(log, next) {
-                replica.broker.read(&self.setting, isolation, next, trail)
+                replica.broker.read(&self.setting, isolation, next, labels)
             } else {
-                replica.broker.read_whole_index(isolation, next, trail)
+                replica.broker.read_whole_index(isolation, next, labels)
             };
             let (more, after) = replica.received(response)?;
             if after == next {

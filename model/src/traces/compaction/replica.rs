@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
 use fencepost_core::protocols::compaction::broker::Broker;
-use fencepost_core::protocols::compaction::labels::Trail;
+use fencepost_core::protocols::compaction::labels::Labels;
 use fencepost_core::protocols::compaction::log::Log;
 use fencepost_core::protocols::compaction::log_selection::Share;
 use fencepost_core::protocols::compaction::message::Msg;
@@ -154,7 +154,7 @@ impl Replica {
             if batch.is_control() {
                 self.stable_at.insert(batch.base, stable_beside(&replay, batch.producer(), batch.base));
             }
-            replay.append(rules, Bugs::default(), *batch, 0, &mut Trail::default());
+            replay.append(rules, Bugs::default(), *batch, 0, &mut Labels::default());
         }
     }
 

@@ -214,8 +214,8 @@ impl<'a> Rendering<'a> {
     fn note(&self, walk: &Walk<Compaction>, (from, to): (usize, usize)) -> Option<&'static str> {
         let steps = walk.iter().take(to).skip(from);
         let trails: Vec<_> =
-            steps.filter_map(|(state, action)| Some(self.protocol.trail(state, action.as_ref()?))).collect();
-        NOTES.iter().find(|(label, _)| trails.iter().any(|trail| trail.has(*label))).map(|(_, text)| *text)
+            steps.filter_map(|(state, action)| Some(self.protocol.labels(state, action.as_ref()?))).collect();
+        NOTES.iter().find(|(label, _)| trails.iter().any(|labels| labels.has(*label))).map(|(_, text)| *text)
     }
 
     fn path(before: &WorldState<Compaction>, at: usize) -> Result<&Broker, String> {

@@ -11,7 +11,7 @@ use fencepost_core::protocols::fencing::bounds::{Bounds, MAX_SLOTS};
 use fencepost_core::protocols::fencing::commit::{CommitRequest, NO_MEMBER, STRANGER};
 use fencepost_core::protocols::fencing::coordinator::{ABSENT, Coordinator, HeartbeatRequest, Member, Phase};
 use fencepost_core::protocols::fencing::fail_over::{Held, MISSING, after_fail_over, stores_assignment_epochs};
-use fencepost_core::protocols::fencing::labels::Trail;
+use fencepost_core::protocols::fencing::labels::Labels;
 use fencepost_core::protocols::fencing::mutant::Mutant;
 use fencepost_core::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U, Topics};
 use fencepost_core::protocols::shared::bugs::Bugs;
@@ -54,7 +54,7 @@ pub struct Reply {
     /// The responses to earlier requests that this operation completed.
     pub completes: BTreeMap<MessageName, Completion>,
     /// The coverage labels of the branches taken.
-    pub trail: Trail,
+    pub labels: Labels,
 }
 
 type Decision = Result<Option<Answer>, KafkaError>;
@@ -172,19 +172,19 @@ impl Interpreter {
                 self.coordinator.script_version = self.coordinator.script_version.wrapping_add(1);
                 return Ok(reply);
             }
-            Operation::Heartbeat(heartbeat) => (&heartbeat.id, self.heartbeat(heartbeat, &mut reply.trail)?),
-            Operation::Leave(leave) => (&leave.id, self.leave(leave, &mut reply.trail)),
-            Operation::Commit(commit) => (&commit.id, self.commit(commit, &mut reply.trail)?),
-            Operation::TxnCommit(commit) => (&commit.id, self.txn_commit(commit, &mut reply.trail)?),
+            Operation::Heartbeat(heartbeat) => (&heartbeat.id, self.heartbeat(heartbeat, &mut reply.labels)?),
+            Operation::Leave(leave) => (&leave.id, self.leave(leave, &mut reply.labels)),
+            Operation::Commit(commit) => (&commit.id, self.commit(commit, &mut reply.labels)?),
+            Operation::TxnCommit(commit) => (&commit.id, self.txn_commit(commit, &mut reply.labels)?),
             Operation::EndTransaction(end) => {
                 let commit = end.result == TransactionResult::Commit;
                 if self.producer.as_ref() == Some(&end.producer) {
-                    self.coordinator.end_transaction(&self.setting, commit, &mut reply.trail);
+                    self.coordinator.end_transaction(&self.setting, commit, &mut reply.labels);
                 }
                 (&end.id, Ok(None))
             }
             Operation::Fetch(fetch) => {
-                let decision = self.fetch(fetch, &mut reply.trail)?;
+                let decision = self.fetch(fetch, &mut reply.labels)?;
                 if !fetch.require_stable {
                     match decision {
                         Ok(answer) => reply.answer = answer,
@@ -198,7 +198,7 @@ impl Interpreter {
                 return Err(unsupported("offset expiration"));
             }
             Operation::Expire(expire) => {
-                self.expire(expire, &mut reply.trail);
+                self.expire(expire, &mut reply.labels);
                 return Ok(reply);
             }
             Operation::Replicate(replicate) => {
@@ -206,7 +206,7 @@ impl Interpreter {
                     return Err(unsupported("partial replication of held writes"));
                 }
                 if let Some(held) = &mut self.held {
-                    self.coordinator.replicate(held, &mut reply.trail);
+                    self.coordinator.replicate(held, &mut reply.labels);
                     reply.completes = self.waiting.drain(..).collect();
                 }
                 return Ok(reply);
@@ -217,7 +217,7 @@ impl Interpreter {
                     self.rules = after_fail_over(self.setting.rules, rules);
                 }
                 let mut held = self.held.take().unwrap_or_else(|| Held::new(&self.coordinator));
-                self.coordinator.take_over(&self.setting, &self.rules, &mut held, &mut reply.trail);
+                self.coordinator.take_over(&self.setting, &self.rules, &mut held, &mut reply.labels);
                 let failed = Completion { answer: None, error: Some(KafkaError::NotCoordinator) };
                 reply.completes = self.waiting.drain(..).map(|(id, _)| (id, failed.clone())).collect();
                 if self.held_configured {
@@ -252,7 +252,7 @@ impl Interpreter {
         Ok(reply)
     }
 
-    fn heartbeat(&mut self, heartbeat: &Heartbeat, trail: &mut Trail) -> Result<Decision, String> {
+    fn heartbeat(&mut self, heartbeat: &Heartbeat, labels: &mut Labels) -> Result<Decision, String> {
         let Heartbeat { member, epoch, owned, instance, topics, rebalance_timeout_ms, .. } = heartbeat;
         let Ok(epoch) = i8::try_from(epoch.0) else { return Err(unsupported("such epoch")) };
         let joins = epoch == 0;
@@ -276,7 +276,7 @@ impl Interpreter {
         let full =
             rebalance_timeout_ms.is_some_and(|timeout| timeout != -1) && heartbeat.topics.is_some() && owned.is_some();
         let request = HeartbeatRequest { slot, epoch, owned, topics, full, instance };
-        let decision = self.coordinator.heartbeat(&self.setting, &self.rules, &request, trail);
+        let decision = self.coordinator.heartbeat(&self.setting, &self.rules, &request, labels);
         if joins && instance != 0 && decision.is_ok() {
             let before = self.holders.insert(instance, slot).filter(|before| *before != slot);
             self.replaced.extend(before);
@@ -290,11 +290,11 @@ impl Interpreter {
         }))
     }
 
-    fn leave(&mut self, leave: &Leave, trail: &mut Trail) -> Decision {
+    fn leave(&mut self, leave: &Leave, labels: &mut Labels) -> Decision {
         let epoch = i8::try_from(leave.epoch.0).unwrap_or(i8::MIN);
         let instance = self.instance(leave.instance.as_ref().map(fencepost_fixtures::names::InstanceName::as_str));
         let slot = self.slot(&leave.member);
-        let epoch = self.coordinator.leave(&self.setting, &self.rules, slot, epoch, instance, trail)?;
+        let epoch = self.coordinator.leave(&self.setting, &self.rules, slot, epoch, instance, labels)?;
         Ok(Some(Answer { epoch: Some(Epoch(i32::from(epoch))), ..Answer::default() }))
     }
 
@@ -341,28 +341,28 @@ impl Interpreter {
         Setting { bugs, ..self.setting }
     }
 
-    fn commit(&mut self, commit: &Commit, trail: &mut Trail) -> Result<Decision, String> {
+    fn commit(&mut self, commit: &Commit, labels: &mut Labels) -> Result<Decision, String> {
         let Commit { member, epoch, offsets, instance, version, .. } = commit;
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { version: *version, instance: instance.is_some(), ..request };
-        let decision = self.coordinator.commit(&self.setting_for(&request), &self.rules, &request, id, trail);
+        let decision = self.coordinator.commit(&self.setting_for(&request), &self.rules, &request, id, labels);
         Ok(decision
             .map(|()| Some(Answer { committed: Some(self.names(request.partitions)), refused, ..Answer::default() })))
     }
 
-    fn txn_commit(&mut self, commit: &TxnCommit, trail: &mut Trail) -> Result<Decision, String> {
+    fn txn_commit(&mut self, commit: &TxnCommit, labels: &mut Labels) -> Result<Decision, String> {
         let TxnCommit { producer, member, epoch, offsets, instance, version, .. } = commit;
         if self.producer.get_or_insert_with(|| producer.clone()) != producer {
             return Err(unsupported("second producer"));
         }
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { transactional: true, version: *version, instance: instance.is_some(), ..request };
-        let decision = self.coordinator.stage(&self.setting_for(&request), &self.rules, &request, id, trail);
+        let decision = self.coordinator.stage(&self.setting_for(&request), &self.rules, &request, id, labels);
         Ok(decision
             .map(|()| Some(Answer { staged: Some(self.names(request.partitions)), refused, ..Answer::default() })))
     }
 
-    fn fetch(&mut self, fetch: &Fetch, trail: &mut Trail) -> Result<Decision, String> {
+    fn fetch(&mut self, fetch: &Fetch, labels: &mut Labels) -> Result<Decision, String> {
         let epoch = i8::try_from(fetch.epoch.0).unwrap_or(i8::MIN);
         let slot = fetch.member.as_ref().map_or(NO_MEMBER, |member| self.slot(member));
         // Without `require_stable`, the fetch reads both offsets and membership as of the high watermark.
@@ -371,13 +371,13 @@ impl Interpreter {
             _ => None,
         };
         let view = replicated.unwrap_or(self.coordinator);
-        if let Err(error) = view.check_fetch(&self.setting, slot, epoch, trail) {
+        if let Err(error) = view.check_fetch(&self.setting, slot, epoch, labels) {
             return Ok(Err(error));
         }
         let mut answer = Answer { offsets: Some(BTreeMap::new()), ..Answer::default() };
         for name in &fetch.partitions {
             let index = self.setting.bounds.topics.index(name).ok_or_else(|| unsupported("such partition"))?;
-            match view.read(&self.setting, index, fetch.require_stable, trail) {
+            match view.read(&self.setting, index, fetch.require_stable, labels) {
                 Ok(id) => {
                     let offset = self.offset(id, name);
                     answer.offsets.get_or_insert_default().insert(name.clone(), offset);
@@ -395,21 +395,21 @@ impl Interpreter {
         self.offsets.get(number)?.get(partition).cloned()
     }
 
-    fn expire(&mut self, expire: &Expire, trail: &mut Trail) {
+    fn expire(&mut self, expire: &Expire, labels: &mut Labels) {
         let slot = expire.member.as_ref().map_or(STRANGER, |member| self.slot(member));
         let exists = usize::from(slot) < MAX_SLOTS && self.coordinator.member(slot).exists();
         match expire.timer {
             Timer::AssignmentInterval if self.coordinator.interval_runs => {
-                self.coordinator.expire_interval(trail);
+                self.coordinator.expire_interval(labels);
                 if let Some(held) = &mut self.held {
                     held.expire_interval();
                 }
             }
             Timer::Session if exists && self.coordinator.member(slot).timed => {
-                self.coordinator.expire_session(&self.setting, &self.rules, slot, trail);
+                self.coordinator.expire_session(&self.setting, &self.rules, slot, labels);
             }
             Timer::Rebalance if exists && self.coordinator.member(slot).armed != 0 => {
-                self.coordinator.expire_rebalance(&self.setting, &self.rules, slot, trail);
+                self.coordinator.expire_rebalance(&self.setting, &self.rules, slot, labels);
             }
             _ => {}
         }

@@ -113,7 +113,7 @@ impl<'a> Rendering<'a> {
             if !self.asks || refuse.len() == MAX_REFUSALS_PER_STEP {
                 break;
             }
-            let Ok(Reply { error: Some(error), trail, .. }) = self.interpreter.clone().apply(&operation) else {
+            let Ok(Reply { error: Some(error), labels, .. }) = self.interpreter.clone().apply(&operation) else {
                 continue;
             };
             if let Some(companion) = &self.companion
@@ -121,7 +121,7 @@ impl<'a> Rendering<'a> {
             {
                 continue;
             }
-            if self.asked.insert((error, trail.numbers())) {
+            if self.asked.insert((error, labels.numbers())) {
                 refuse.push(Refusal { at: None, operation, error });
             }
         }

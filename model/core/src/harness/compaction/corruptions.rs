@@ -10,7 +10,7 @@ use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::{Batch, Kind, Record};
 use crate::protocols::compaction::bounds::Isolation::ReadUncommitted;
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::log::Producer;
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::round::Round;
@@ -63,7 +63,7 @@ fn a_consumers_fetch_is_judged() {
         "offsets=3:producers=1:reader=read_committed",
         &[
             Violates(SuccessForError, FETCH, |old, from, response, _| {
-                *response = old.read_whole_index(ReadUncommitted, *from, &mut Trail::default());
+                *response = old.read_whole_index(ReadUncommitted, *from, &mut Labels::default());
             }),
             response!(Msg::Fetched { batch, next, .. }, ErrorForSuccess, FETCH, (*batch, *next) = (None, 0)),
             response!(Msg::Fetched { batch: Some(_), next, .. }, ShiftedNumber, FETCH, *next += 1),

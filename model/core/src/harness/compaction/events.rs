@@ -10,7 +10,7 @@ use crate::harness::shared::tunable::faults_of;
 use crate::protocols::compaction::actors::ActorState;
 use crate::protocols::compaction::batch::{Batch, Kind, NONE};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::{Label, Trail};
+use crate::protocols::compaction::labels::{Label, Labels};
 use crate::protocols::compaction::message::Timer;
 use crate::protocols::compaction::{Compaction, log_selection, properties, round};
 
@@ -188,8 +188,8 @@ impl Eventful for Compaction {
 impl Compaction {
     fn in_log(&self, broker: &Broker, marks: &mut Marks<Event>) {
         let (setting, log, clock) = (&self.setting, &broker.log, broker.clock);
-        let (from, bound) = round::bounds_of(setting, log, clock, &mut Trail::default());
-        let is_eligible = round::choose(setting, log, clock, &mut Trail::default()).is_some();
+        let (from, bound) = round::bounds_of(setting, log, clock, &mut Labels::default());
+        let is_eligible = round::choose(setting, log, clock, &mut Labels::default()).is_some();
         let turn = log_selection::turn(setting, broker);
         let is_expired = |batch: &Batch| (1..=clock).contains(&batch.due);
         marks.add_if(!is_eligible && log.batches.iter().any(is_expired), Event::ExpiredInIdleLog);

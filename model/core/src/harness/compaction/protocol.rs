@@ -130,7 +130,7 @@ impl Protocol for Compaction {
     }
 
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).numbers()
+        self.labels(before, action).numbers()
     }
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -125,7 +125,7 @@ impl Protocol for Fencing {
     }
 
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).numbers()
+        self.labels(before, action).numbers()
     }
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

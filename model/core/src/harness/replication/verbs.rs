@@ -49,7 +49,7 @@ fn name(world: &World<Replication>, state: &State, action: &ActionOf<Replication
         }
         Action::Timeout(id, timer) if id == state.actors.count => controller
             .leader_after(|trial| crate::protocols::replication::next::controller_starts(trial, &model.setting, timer)),
-        Action::Timeout(id, Timer::ShrinkIsr) if model.trail(state, action).has(Label::ShrinkNobody) => {
+        Action::Timeout(id, Timer::ShrinkIsr) if model.labels(state, action).has(Label::ShrinkNobody) => {
             let has_follower = state.actors.all[usize::from(id)].isr & !bit(id) != 0;
             let idle = Some("no ISR member is behind the log end, or another proposal is pending");
             return Move { idle, deviation: has_follower.then_some(Deviation::Begins(LATE_FETCHES)), ..step };

@@ -10,7 +10,7 @@ use super::Setting;
 use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record};
 use super::bounds::MAX_PRODUCERS;
 use super::history::Truth;
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::Log;
 use super::message::Msg;
 use super::recovery::Moment;
@@ -90,7 +90,7 @@ pub struct Effect {
     /// The response to the sender, or a message to the other replica.
     pub sends: Option<Msg>,
     /// The coverage labels that the step reached.
-    pub trail: Trail,
+    pub labels: Labels,
     /// The cleaning round that this step started, built the offset map for, or ran completely. Traces and step
     /// descriptions show its offsets and offset map.
     pub round: Option<Round>,
@@ -147,9 +147,9 @@ impl Broker {
         }
     }
 
-    pub(super) fn lose_end(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
+    pub(super) fn lose_end(&mut self, setting: &Setting, to: u8, labels: &mut Labels) {
         // Without stored snapshots, the state below the lost records is unknown, so this crash loses the snapshots.
-        self.load(setting, to, !setting.bounds.snapshots, trail);
+        self.load(setting, to, !setting.bounds.snapshots, labels);
         self.world.cuts += 1;
     }
 
@@ -160,13 +160,13 @@ impl Broker {
         self.world.policies += 1;
     }
 
-    pub(crate) fn expire_producers(&mut self, setting: &Setting, trail: &mut Trail) {
+    pub(crate) fn expire_producers(&mut self, setting: &Setting, labels: &mut Labels) {
         self.log.expire_producers(setting.bounds.expiry, self.clock);
-        trail.mark(Label::Expired);
+        labels.mark(Label::Expired);
     }
 
-    pub(super) fn delete_oldest(&mut self, trail: &mut Trail) {
-        trail.mark(Label::SegmentDeleted);
+    pub(super) fn delete_oldest(&mut self, labels: &mut Labels) {
+        labels.mark(Label::SegmentDeleted);
         self.log.delete_oldest();
     }
 
@@ -183,8 +183,8 @@ impl Broker {
     }
 
     /// Becomes the leader, whose clients have these producer epochs.
-    pub(crate) fn lead(&mut self, epochs: [u8; MAX_PRODUCERS], trail: &mut Trail) {
-        trail.mark(Label::Elected);
+    pub(crate) fn lead(&mut self, epochs: [u8; MAX_PRODUCERS], labels: &mut Labels) {
+        labels.mark(Label::Elected);
         self.role = Role::Leader;
         self.replicated = 0;
         self.world.epochs = epochs;
@@ -198,9 +198,9 @@ impl Broker {
         self.log.batches.iter().find(|batch| batch.last() >= from).map(|batch| self.log.in_response(batch))
     }
 
-    fn append(&mut self, setting: &Setting, batch: Batch, trail: &mut Trail) {
+    fn append(&mut self, setting: &Setting, batch: Batch, labels: &mut Labels) {
         assert!(batch.base >= self.log.end, "the batches of a log do not overlap");
-        self.log.append(&setting.rules, setting.bugs, batch, self.clock, trail);
+        self.log.append(&setting.rules, setting.bugs, batch, self.clock, labels);
         if setting.bounds.records_times() {
             self.log.times.resize(self.log.end.into(), self.clock);
         }
@@ -210,29 +210,29 @@ impl Broker {
         }
     }
 
-    pub(crate) fn write(&mut self, setting: &Setting, producer: u8, records: &[Record], trail: &mut Trail) {
+    pub(crate) fn write(&mut self, setting: &Setting, producer: u8, records: &[Record], labels: &mut Labels) {
         let transactional = producer != 0 && !setting.bounds.idempotent;
         let kind = if transactional { Kind::Transactional } else { Kind::Plain };
         let epoch = if producer == 0 { 0 } else { self.world.epochs[usize::from(producer - 1)] };
-        self.append(setting, Batch::data(self.log.end, kind, producer, epoch, records), trail);
+        self.append(setting, Batch::data(self.log.end, kind, producer, epoch, records), labels);
     }
 
-    pub(super) fn write_stamped(&mut self, setting: &Setting, key: u8, trail: &mut Trail) {
+    pub(super) fn write_stamped(&mut self, setting: &Setting, key: u8, labels: &mut Labels) {
         let mut batch = Batch::data(self.log.end, Kind::Plain, 0, 0, &[Record { key, tombstone: true }]);
         match setting.rules.client_horizon {
             // In the `record-header` variant, the cleaner ignores a client's delete horizon flag, and clears it when it
             // adds its own record header.
             ClientHorizon::Kept if setting.rules.tombstones == HorizonRule::RecordHeader => batch.horizon = CLIENT_BIT,
             ClientHorizon::Kept => {
-                trail.mark(Label::HorizonFromClient);
+                labels.mark(Label::HorizonFromClient);
                 batch.horizon = 1;
             }
-            ClientHorizon::Cleared => trail.mark(Label::HorizonCleared),
+            ClientHorizon::Cleared => labels.mark(Label::HorizonCleared),
         }
-        self.append(setting, batch, trail);
+        self.append(setting, batch, labels);
     }
 
-    pub(crate) fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, trail: &mut Trail) {
+    pub(crate) fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, labels: &mut Labels) {
         let first = self.log.producer(producer).open;
         let bump = u8::from(setting.bounds.protocol == 2);
         let epoch = if first != NONE
@@ -248,25 +248,25 @@ impl Broker {
         for batch in self.log.batches.iter_mut().filter(|batch| batch.producer() == producer) {
             *batch = batch.with_lost_marker(None);
         }
-        self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), trail);
+        self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), labels);
     }
 
-    pub(crate) fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
+    pub(crate) fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, labels: &mut Labels) {
         match (&self.round, moment) {
-            (None, _) => trail.mark(Label::CrashIdle),
+            (None, _) => labels.mark(Label::CrashIdle),
             (Some(round), Moment::Between) if round.is_mapped() && !round.has_group() => {
-                trail.mark(Label::CrashUnchecked);
+                labels.mark(Label::CrashUnchecked);
             }
             _ => {}
         }
         if replays {
-            trail.mark(Label::Replayed);
+            labels.mark(Label::Replayed);
         }
-        self.load(setting, self.log.end, replays, trail);
+        self.load(setting, self.log.end, replays, labels);
     }
 
     /// Restarts the broker after a crash that lost the log from offset `lost` on.
-    fn load(&mut self, setting: &Setting, lost: u8, replays: bool, trail: &mut Trail) {
+    fn load(&mut self, setting: &Setting, lost: u8, replays: bool, labels: &mut Labels) {
         self.restart_cleaner();
         let end = self.log.end;
         self.log.recover_end(lost, self.clock);
@@ -275,7 +275,7 @@ impl Broker {
             self.reload_after_crash(setting, !replays);
         } else if replays || self.log.active() <= self.log.start {
             // When Kafka loads a log, it deletes the producer snapshots at or below the log start offset.
-            self.log.rebuild_from_batches(&setting.rules, trail);
+            self.log.rebuild_from_batches(&setting.rules, labels);
         } else {
             self.log.rebuild_from_snapshot(setting.bounds.expiry, self.clock);
         }
@@ -289,12 +289,12 @@ impl Broker {
             // A restarting broker can tell that records were lost only if the cleaner's checkpoint is beyond the log
             // end offset.
             let clamps = setting.rules.clamp == ClampRule::Always && self.log.checkpoint > self.log.end;
-            self.after_cut(clamps, trail);
+            self.after_cut(clamps, labels);
         }
     }
 
     /// Truncates the log to offset `to` (`LogManager#truncateTo`).
-    pub(crate) fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
+    pub(crate) fn truncate(&mut self, setting: &Setting, to: u8, labels: &mut Labels) {
         let clamps = self.world.compacts && to < self.log.active() || setting.rules.clamp == ClampRule::Always;
         let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
         let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
@@ -317,22 +317,22 @@ impl Broker {
             active.mtime = self.clock;
         }
         self.drop_unused_times(setting);
-        self.after_cut(clamps, trail);
+        self.after_cut(clamps, labels);
         self.world.cuts += 1;
     }
 
     /// Updates the cleaner's state after the log lost its end. If `clamps` is true, the cleaner's checkpoint is lowered
     /// to the active segment's base offset.
-    fn after_cut(&mut self, clamps: bool, trail: &mut Trail) {
+    fn after_cut(&mut self, clamps: bool, labels: &mut Labels) {
         let active = self.log.active();
         match self.log.checkpoint {
             NONE => {}
-            checkpoint if checkpoint <= active => trail.mark(Label::TruncatedAbove),
+            checkpoint if checkpoint <= active => labels.mark(Label::TruncatedAbove),
             _ if clamps => {
-                trail.mark(Label::Truncated);
+                labels.mark(Label::Truncated);
                 self.log.checkpoint = active;
             }
-            _ => trail.mark(Label::TruncatedUnclamped),
+            _ => labels.mark(Label::TruncatedUnclamped),
         }
         // The variants that checkpoint past cleaning rounds in `pairs` must also discard the entries above the
         // truncation.
@@ -349,15 +349,15 @@ impl Broker {
     }
 
     /// Appends a fetched batch unchanged, including its delete horizon (`docs/protocols/compaction.md` 6.1).
-    pub(crate) fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, trail: &mut Trail) {
+    pub(crate) fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, labels: &mut Labels) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {
-                trail.mark(Label::FetchedGap);
+                labels.mark(Label::FetchedGap);
             }
             if batch.horizon != 0 {
-                trail.mark(Label::FetchedStamped);
+                labels.mark(Label::FetchedStamped);
             }
-            self.append(setting, self.log.as_indexed(setting, batch), trail);
+            self.append(setting, self.log.as_indexed(setting, batch), labels);
         }
         self.log.raise_high(high.min(self.log.end));
     }

@@ -6,7 +6,7 @@ use smallvec::SmallVec;
 use super::Setting;
 use super::batch::{Batch, NONE};
 use super::broker::{Broker, Effect, Role};
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::Log;
 use super::mutant::Mutant;
 use super::recopy::{Output, Pass, swap};
@@ -40,21 +40,21 @@ impl Broker {
     }
 
     /// Cleans the whole log of the other partition.
-    pub(crate) fn clean_other(&mut self, setting: &Setting, trail: &mut Trail) {
-        if round::choose(setting, &self.log, self.clock, &mut Trail::default()).is_some() {
-            trail.mark(Label::DirtierFirst);
+    pub(crate) fn clean_other(&mut self, setting: &Setting, labels: &mut Labels) {
+        if round::choose(setting, &self.log, self.clock, &mut Labels::default()).is_some() {
+            labels.mark(Label::DirtierFirst);
         }
         self.world.other = 0;
     }
 
     pub(crate) fn start_round(&mut self, setting: &Setting, effect: &mut Effect) {
-        self.round = round::start(setting, &mut self.log, self.clock, &mut effect.trail);
+        self.round = round::start(setting, &mut self.log, self.clock, &mut effect.labels);
         effect.round = self.round;
     }
 
-    pub(crate) fn abort_round(&mut self, trail: &mut Trail) {
+    pub(crate) fn abort_round(&mut self, labels: &mut Labels) {
         if let Some(round) = self.round.take() {
-            trail.mark(match (round.next == round.first, round.has_group()) {
+            labels.mark(match (round.next == round.first, round.has_group()) {
                 (true, _) => Label::AbortedBefore,
                 (false, true) => Label::AbortedBetween,
                 (false, false) => Label::AbortedAfter,
@@ -64,7 +64,7 @@ impl Broker {
 
     pub(crate) fn build_map(&mut self, setting: &Setting, entries: u8, effect: &mut Effect) {
         let Some(round) = &mut self.round else { return };
-        if !round::build_map(setting, &self.log, round, entries, &mut effect.trail) {
+        if !round::build_map(setting, &self.log, round, entries, &mut effect.labels) {
             return self.fail_round();
         }
         // The offset map also supersedes records that earlier rounds have cleaned, so the copy starts at the log start.
@@ -98,11 +98,11 @@ impl Broker {
 
     /// Returns the cleaned copy of the next group of segments, and the cleaning round's state afterwards. Does not
     /// change the log.
-    pub(super) fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
+    pub(super) fn rewritten(&self, setting: &Setting, labels: &mut Labels) -> Option<(Output, Round)> {
         let mut round = self.round.filter(Round::has_group)?;
         let pass = self.pass(setting, &round);
         let mut tracker = round.tracker;
-        let mut output = pass.clean(&mut tracker, trail);
+        let mut output = pass.clean(&mut tracker, labels);
         if setting.bugs.has(Mutant::RecordsRenumbered) {
             // Mutant: a record moves to the offset of the removed record before it.
             output.batches.iter_mut().for_each(Batch::renumber);
@@ -118,24 +118,24 @@ impl Broker {
         before: &Log,
         output: &Output,
         mut round: Round,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) {
         if output.failed {
             return self.fail_round();
         }
         swap(&mut self.log, output);
         self.swap_snapshots(setting, before, output, Moment::Renamed);
-        trail.mark(Label::Swapped);
+        labels.mark(Label::Swapped);
         assert!(output.end > round.next, "a group must advance the round");
         round.next = output.end;
         self.round = Some(round);
     }
 
-    pub(crate) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
+    pub(crate) fn finish_round(&mut self, setting: &Setting, labels: &mut Labels) {
         let Some(round) = self.round.take() else { return };
         assert!(round.cleaned_to >= round.from, "the offset map starts at the first dirty offset");
         let partial = round.cleaned_to < round.bound;
-        trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
+        labels.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
         // The next round must start where the offset map ended, because later records have not been compared yet.
         // Mutant: `DirtyFromBound` marks the whole range as clean, even after a partial round.
         self.log.checkpoint = if setting.bugs.has(Mutant::DirtyFromBound) { round.bound } else { round.cleaned_to };
@@ -145,7 +145,7 @@ impl Broker {
             last.is_some_and(Batch::is_transactional_data)
         };
         if (1..=setting.bounds.producers).any(open) {
-            trail.mark(Label::OpenAcross);
+            labels.mark(Label::OpenAcross);
         }
         // Tombstones and markers share one checkpoint file. If both need it, it has the format for tombstones.
         let has_times = matches!(setting.rules.tombstones, HorizonRule::CheckpointPair | HorizonRule::CheckpointList);

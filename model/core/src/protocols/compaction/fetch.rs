@@ -6,20 +6,20 @@ use super::Setting;
 use super::batch::{Batch, Kind, Record};
 use super::bounds::Isolation;
 use super::broker::Broker;
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::is_listed;
 use super::message::Msg;
 
 impl Broker {
     /// Serves a consumer's fetch with the batch that contains `from`, or with the next batch after a gap. The response lists
     /// the aborted transactions that Kafka's search of the index finds.
-    pub fn read(&self, setting: &Setting, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
-        self.read_listing(isolation, from, |batch| self.log.search_stops_before(setting, batch).is_none(), trail)
+    pub fn read(&self, setting: &Setting, isolation: Isolation, from: u8, labels: &mut Labels) -> Msg {
+        self.read_listing(isolation, from, |batch| self.log.search_stops_before(setting, batch).is_none(), labels)
     }
 
     /// Like [`Self::read`], but the response lists every aborted transaction in the index.
-    pub fn read_whole_index(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
-        self.read_listing(isolation, from, |_| true, trail)
+    pub fn read_whole_index(&self, isolation: Isolation, from: u8, labels: &mut Labels) -> Msg {
+        self.read_listing(isolation, from, |_| true, labels)
     }
 
     fn read_listing(
@@ -27,7 +27,7 @@ impl Broker {
         isolation: Isolation,
         from: u8,
         finds_entry: impl Fn(&Batch) -> bool,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Msg {
         let end = match isolation {
             Isolation::ReadCommitted => self.log.stable(),
@@ -41,7 +41,7 @@ impl Broker {
             return Msg::Fetched { batch: None, next: from, end, time };
         };
         if batch.base > from {
-            trail.mark(Label::ReadGap);
+            labels.mark(Label::ReadGap);
         }
         let aborted = isolation == Isolation::ReadCommitted && is_listed(&self.log, batch) && finds_entry(batch);
         let records: SmallVec<[Record; 2]> = if batch.is_control() || aborted {
@@ -49,7 +49,7 @@ impl Broker {
         } else {
             batch.records().filter(|(at, _)| batch.base + at >= from).map(|(_, record)| record).collect()
         };
-        trail.mark(match (aborted, batch.is_empty()) {
+        labels.mark(match (aborted, batch.is_empty()) {
             (_, true) => Label::ReadEmptied,
             (true, _) => Label::ReadAborted,
             _ => Label::ReadRecord,

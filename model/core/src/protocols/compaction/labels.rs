@@ -1,6 +1,6 @@
 //! Coverage labels, one for each case of the decision tables in `docs/protocols/compaction.md`.
 //!
-//! A handler records its labels on a [`Trail`]. `check` reports every label that no configuration reaches, so cases
+//! A handler records its labels in its [`Labels`]. `check` reports every label that no configuration reaches, so cases
 //! that the model omits have no label: other control batches (row A8), old message formats (row B8) and I/O errors
 //! (section 2.7).
 
@@ -306,4 +306,4 @@ pub enum Label {
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
 /// The labels that one step has reached.
-pub type Trail = LabelSet<Label>;
+pub type Labels = LabelSet<Label>;

@@ -7,7 +7,7 @@ use super::batch::{Batch, Kind, NONE, Record, UNKEYED};
 use super::bounds::Grain;
 use super::broker::{Broker, Role};
 use super::history::Truth;
-use super::labels::Trail;
+use super::labels::Labels;
 use super::message::{Msg, Timer};
 use super::recovery::Moment;
 use super::round::Round;
@@ -38,25 +38,25 @@ steps! {
             for producer in u8::from(!bounds.plain)..=bounds.producers, if lost_marker(broker, producer).is_none(),
             for key in 0..bounds.keys,
             for tombstone in [false, true], if if tombstone { key < bounds.deletable } else { bounds.values }
-            => broker.write(setting, producer, &[Record { key, tombstone }], &mut effect.trail);
+            => broker.write(setting, producer, &[Record { key, tombstone }], &mut effect.labels);
 
         // A client appends a batch with a record for each of the first two keys.
         WritePair { first, second } if writes && bounds.pairs && log.end + 1 < bounds.offsets,
             for first in [false, true], for second in [false, true], if !second || bounds.deletable > 1
-            => broker.write(setting, 0, &pair(first, second), &mut effect.trail);
+            => broker.write(setting, 0, &pair(first, second), &mut effect.labels);
 
         // A client appends a record without a key.
         WriteUnkeyed if writes && bounds.unkeyed
-            => broker.write(setting, 0, &[Record { key: UNKEYED, tombstone: false }], &mut effect.trail);
+            => broker.write(setting, 0, &[Record { key: UNKEYED, tombstone: false }], &mut effect.labels);
 
         // A client appends a tombstone whose delete horizon has already passed.
         WriteStamped { key } if writes && bounds.client_horizons, for key in 0..bounds.deletable
-            => broker.write_stamped(setting, key, &mut effect.trail);
+            => broker.write_stamped(setting, key, &mut effect.labels);
 
         // A marker commits or aborts a transaction.
         End { producer, commit } if writes && !bounds.idempotent,
             for producer in 1..=bounds.producers, for &commit in outcomes(setting, broker, producer)
-            => broker.end_transaction(setting, producer, commit, &mut effect.trail);
+            => broker.end_transaction(setting, producer, commit, &mut effect.labels);
 
         // The log starts a new active segment, so the cleaner can reach the previous one.
         Roll if cleans && world.rolls < bounds.rolls && log.can_roll() => broker.roll(setting);
@@ -80,24 +80,24 @@ steps! {
 
         // It saves the new first dirty offset, or it is aborted without saving that.
         FinishRound if cleans && round.is_some_and(|round| round.is_mapped() && !round.has_group())
-            => broker.finish_round(setting, &mut effect.trail);
-        AbortRound if cleans && bounds.aborts && round.is_some() => broker.abort_round(&mut effect.trail);
+            => broker.finish_round(setting, &mut effect.labels);
+        AbortRound if cleans && bounds.aborts && round.is_some() => broker.abort_round(&mut effect.labels);
 
         // The broker crashes, perhaps during a swap of segments, and recovers. With `replays`, it loses its producer
         // snapshots. Outside a round, a crash changes only the producers' state or an uncleanable partition.
         Crash { moment, replays } if leads && bounds.crashes,
             for moment in moments(round), for replays in [false, true],
             if if replays { bounds.replays } else { round.is_some() || bounds.snapshots || broker.is_uncleanable() }
-            => broker.crash(setting, moment, replays, &mut effect.trail);
+            => broker.crash(setting, moment, replays, &mut effect.labels);
 
         // The log is truncated. This stands for a period in which the replica was a follower and had diverged.
         Truncate { to } if may_change && world.cuts < bounds.truncations,
             for to in if bounds.above_watermark { log.high } else { log.start }..log.end
-            => broker.truncate(setting, to, &mut effect.trail);
+            => broker.truncate(setting, to, &mut effect.labels);
 
         // A crash loses the end of the log.
         Lose { to } if is_idle && world.cuts < bounds.losses, for to in log.start..log.end
-            => broker.lose_end(setting, to, &mut effect.trail);
+            => broker.lose_end(setting, to, &mut effect.labels);
 
         // An operator changes `cleanup.policy` or `delete.retention.ms`.
         SwitchPolicy if may_change && world.policies < bounds.policies => broker.switch_policy();
@@ -110,12 +110,12 @@ steps! {
         // Kafka's periodic check removes all expired producers at once, so the first one stands for the step.
         Expire { producer } if leads,
             for producer in (1..=bounds.producers).filter(|id| log.producer(*id).is_expired(bounds.expiry, broker.clock)).take(1)
-            => broker.expire_producers(setting, &mut effect.trail);
+            => broker.expire_producers(setting, &mut effect.labels);
 
         // Retention deletes the oldest segment.
         DeleteOldest if is_idle && bounds.deletes && !broker.is_uncleanable()
             && log.segments.get(1).is_some_and(|second| second.base <= deletable(setting, broker))
-            => broker.delete_oldest(&mut effect.trail);
+            => broker.delete_oldest(&mut effect.labels);
 
         // The leader hands over to a follower that has caught up.
         Resign if is_idle && bounds.elects && !world.elected && broker.replicated == log.end && log.high == log.end
@@ -128,13 +128,13 @@ steps! {
         // Another partition's log gets a write, or wins the only cleaner thread.
         WriteOther if leads && log_selection::other_is_written(setting, broker) => broker.write_other(setting);
         CleanOther if is_idle && world.other > 0 && log_selection::turn(setting, broker).other
-            => broker.clean_other(setting, &mut effect.trail);
+            => broker.clean_other(setting, &mut effect.labels);
     }
 }
 
 /// A replica receives a message from the other one, and returns its response. `Broker::serve_consumer` answers a fetch.
 #[deny(clippy::wildcard_enum_match_arm)]
-pub(super) fn replica_receives(broker: &mut Broker, setting: &Setting, msg: Msg, trail: &mut Trail) -> Option<Msg> {
+pub(super) fn replica_receives(broker: &mut Broker, setting: &Setting, msg: Msg, labels: &mut Labels) -> Option<Msg> {
     match msg {
         // The leader responds to its follower's fetch with the next batch.
         Msg::Replicate { from } if broker.role == Role::Leader => {
@@ -143,12 +143,12 @@ pub(super) fn replica_receives(broker: &mut Broker, setting: &Setting, msg: Msg,
         }
         // The follower appends that batch with its delete horizon, and fetches again.
         Msg::Replicated { batch, high, .. } if broker.role == Role::Follower => {
-            broker.follow(setting, batch, high, trail);
+            broker.follow(setting, batch, high, labels);
             Some(Msg::Replicate { from: broker.log.end })
         }
         // The follower becomes the leader.
         Msg::Elect { epochs } => {
-            broker.lead(epochs, trail);
+            broker.lead(epochs, labels);
             None
         }
         Msg::Fetch { .. } | Msg::Fetched { .. } | Msg::Replicate { .. } | Msg::Replicated { .. } => None,

@@ -10,7 +10,7 @@ use super::Setting;
 use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use super::bounds::{MAX_KEYS, MAX_PRODUCERS};
 use super::history::Truth;
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::{Entry, Log, Producer};
 use super::mutant::Mutant;
 use super::round::Round;
@@ -81,7 +81,7 @@ struct Source<'a> {
 
 impl Pass<'_> {
     /// Rewrites the round's next group of segments. The log stays as it is until [`swap`].
-    pub(crate) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
+    pub(crate) fn clean(&self, tracker: &mut Tracker, labels: &mut Labels) -> Output {
         let Pass { setting, log, round, .. } = *self;
         let first = log.segment_of(round.next);
         let producers = log.producers;
@@ -104,23 +104,23 @@ impl Pass<'_> {
             let source = Source { mtime: segment.mtime, now: self.start_time(), producers: &producers };
             let kept = output.batches.len();
             let mut queue = self.aborted_in(segment.base, output.end);
-            self.filter(at, &source, tracker, &mut queue, &mut output, trail);
+            self.filter(at, &source, tracker, &mut queue, &mut output, labels);
             if self.setting.bugs.has(Mutant::FilteredTwice) {
                 // Mutant: the segment is filtered again without rewinding the tracker (KAFKA-20036).
                 output.batches.truncate(kept);
-                self.filter(at, &source, tracker, &mut queue, &mut output, trail);
+                self.filter(at, &source, tracker, &mut queue, &mut output, labels);
                 // The second pass can pair a marker with a later segment's transaction, which is not indexed here.
                 output.entries.retain(|entry| entry.last < output.end);
             }
             // An entry whose marker a mutant removed stays in the tracker's queue and applies to the next segment.
             queue.retain(|entry| entry.last < output.end);
-            tracker.meet(&mut queue, output.end, trail);
+            tracker.meet(&mut queue, output.end, labels);
             let written = &output.batches[kept..];
             let headers_alone = !written.is_empty() && written.iter().all(Batch::is_empty);
             // Mutant: the cleaner cannot write a segment's output if it has only empty batches (KAFKA-7385).
             output.failed |= self.setting.bugs.has(Mutant::EmptyOutputFails) && headers_alone;
         }
-        trail.mark(if output.sources.len() > 1 { Label::GroupMerges } else { Label::GroupOne });
+        labels.mark(if output.sources.len() > 1 { Label::GroupMerges } else { Label::GroupOne });
         output.entries.sort_unstable();
         output.entries.dedup();
         output
@@ -144,7 +144,7 @@ impl Pass<'_> {
         tracker: &mut Tracker,
         queue: &mut Waiting,
         output: &mut Output,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) {
         let Pass { log, round, .. } = *self;
         let mut entries = SmallVec::new();
@@ -152,10 +152,10 @@ impl Pass<'_> {
             // Mutant: the cleaner reads the record of an empty control batch, and fails (KAFKA-7467).
             output.failed |=
                 self.setting.bugs.has(Mutant::EmptiedMarkerFails) && batch.is_control() && batch.is_empty();
-            let discard = tracker.see(self.setting.bugs, queue, batch, &mut entries, trail);
+            let discard = tracker.see(self.setting.bugs, queue, batch, &mut entries, labels);
             let aborted = batch.is_transactional_data() && discard;
             let left = if batch.is_control() {
-                self.marker(*batch, discard, source, output, trail)
+                self.marker(*batch, discard, source, output, labels)
             } else if aborted && self.setting.bugs.has(Mutant::AbortedStamped) {
                 // Mutant: aborted data gets a delete horizon instead of being removed.
                 let mut stamped = *batch;
@@ -164,9 +164,9 @@ impl Pass<'_> {
                 }
                 Some(stamped)
             } else if aborted {
-                self.aborted(*batch, source, trail)
+                self.aborted(*batch, source, labels)
             } else {
-                self.data(*batch, source, trail)
+                self.data(*batch, source, labels)
             };
             if let Some(left) = left {
                 output.batches.push(left);
@@ -180,35 +180,35 @@ impl Pass<'_> {
 
     /// Removes the records of an aborted batch at once, because no `read_committed` consumer may see them. Keeps the
     /// header if needed.
-    fn aborted(&self, batch: Batch, source: &Source<'_>, trail: &mut Trail) -> Option<Batch> {
+    fn aborted(&self, batch: Batch, source: &Source<'_>, labels: &mut Labels) -> Option<Batch> {
         assert!(batch.is_transactional_data(), "only the data of a transaction can be aborted");
-        let kept = self.keeps_header(&batch, source, trail);
-        trail.mark(if kept { Label::A1Header } else { Label::A1Gone });
+        let kept = self.keeps_header(&batch, source, labels);
+        labels.mark(if kept { Label::A1Header } else { Label::A1Gone });
         kept.then(|| batch.emptied())
     }
 
     /// Filters a data batch that is not aborted. Returns the remaining batch, or `None` if not even its header is
     /// needed.
-    fn data(&self, batch: Batch, source: &Source<'_>, trail: &mut Trail) -> Option<Batch> {
+    fn data(&self, batch: Batch, source: &Source<'_>, labels: &mut Labels) -> Option<Batch> {
         let mut left = batch;
         for (at, record) in batch.records() {
             let offset = batch.base + at;
-            if self.skips_retention(record, offset) || !self.retains(&batch, offset, record, source, trail) {
+            if self.skips_retention(record, offset) || !self.retains(&batch, offset, record, source, labels) {
                 left.drop_record(at);
             }
         }
         if left.is_empty() {
-            let kept = self.keeps_header(&batch, source, trail);
-            trail.mark(if kept { Label::A2Header } else { Label::A2Gone });
+            let kept = self.keeps_header(&batch, source, labels);
+            labels.mark(if kept { Label::A2Header } else { Label::A2Gone });
             return kept.then(|| batch.emptied());
         }
         let all = left.has_same_records(&batch);
         if let Some(horizon) = self.stamp_delete_horizon(&self.header(batch), &left) {
             left.horizon = horizon;
-            trail.mark(if all { Label::CStamped } else { Label::CStampedRebuilt });
+            labels.mark(if all { Label::CStamped } else { Label::CStampedRebuilt });
         }
         if left.horizon == batch.horizon {
-            trail.mark(match (all, left.horizon) {
+            labels.mark(match (all, left.horizon) {
                 (true, _) => Label::CVerbatim,
                 (false, 0) => Label::CRebuilt,
                 (false, _) => Label::CRebuiltHorizon,
@@ -224,41 +224,41 @@ impl Pass<'_> {
         offset: u8,
         Record { key, tombstone }: Record,
         source: &Source<'_>,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> bool {
         let Pass { setting, round, .. } = *self;
-        let age = |trail: &mut Trail| {
-            self.check_delete_horizon(setting.rules.tombstones, batch.horizon, offset, source, trail)
+        let age = |labels: &mut Labels| {
+            self.check_delete_horizon(setting.rules.tombstones, batch.horizon, offset, source, labels)
         };
         if offset >= round.cleaned_to {
             // The map does not cover this record. Older records of its key remain, so even an expired tombstone must
             // stay.
-            let over = tombstone && age(&mut Trail::default()) == Age::Over;
-            trail.mark(if over { Label::B1Expired } else { Label::B1 });
+            let over = tombstone && age(&mut Labels::default()) == Age::Over;
+            labels.mark(if over { Label::B1Expired } else { Label::B1 });
             return true;
         }
         if key == UNKEYED {
             // A record without a key is invalid in a compacted log.
-            trail.mark(Label::B2);
+            labels.mark(Label::B2);
             return false;
         }
         if self.is_superseded(key, offset) {
             // A newer record replaces this one. A consumer will read that record, so a tombstone need not wait either.
-            trail.mark(if tombstone { Label::B3Tombstone } else { Label::B3 });
+            labels.mark(if tombstone { Label::B3Tombstone } else { Label::B3 });
             return false;
         }
         if !tombstone {
             // The offset map has no newer record for this key, so the value stays.
-            trail.mark(Label::B4);
+            labels.mark(Label::B4);
             return true;
         }
         // A consumer may have read the deleted value, so the tombstone stays until its horizon to give it time to get
         // here.
-        match age(trail) {
-            Age::Unstamped => trail.mark(Label::B5),
-            Age::Before => trail.mark(Label::B6),
+        match age(labels) {
+            Age::Unstamped => labels.mark(Label::B5),
+            Age::Before => labels.mark(Label::B6),
             Age::Over => {
-                trail.mark(Label::B7);
+                labels.mark(Label::B7);
                 return false;
             }
         }
@@ -325,7 +325,7 @@ impl Pass<'_> {
         discard: bool,
         source: &Source<'_>,
         output: &Output,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Option<Batch> {
         assert!(batch.producer() != 0, "a marker ends the transaction of a producer");
         let Pass { setting, round, .. } = *self;
@@ -340,23 +340,23 @@ impl Pass<'_> {
             () => NONE,
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
-            return self.keeps_header(&batch, source, trail).then(|| batch.emptied());
+            return self.keeps_header(&batch, source, labels).then(|| batch.emptied());
         }
         if batch.is_empty() {
             // An earlier round already emptied this marker, so it stays only as long as its header is needed.
-            let kept = self.keeps_header(&batch, source, trail);
-            trail.mark(if kept { Label::A7Header } else { Label::A7Gone });
+            let kept = self.keeps_header(&batch, source, labels);
+            labels.mark(if kept { Label::A7Header } else { Label::A7Gone });
             return kept.then_some(batch);
         }
         let at_once = self.setting.bugs.has(Mutant::MarkersAtOnce);
         // While any of its data remains, the marker is the only record of the transaction's outcome, so it must stay.
         // Mutant: `MarkersAtOnce` ignores the data. `MarkersMapped` keeps a marker until a newer one supersedes it.
         if (!discard && !at_once) || self.setting.bugs.has(Mutant::MarkersMapped) {
-            trail.mark(Label::A3);
+            labels.mark(Label::A3);
             return Some(batch);
         }
         let mut left = batch;
-        let age = self.check_delete_horizon(setting.rules.markers, batch.horizon, batch.base, source, trail);
+        let age = self.check_delete_horizon(setting.rules.markers, batch.horizon, batch.base, source, labels);
         match age {
             _ if at_once => {
                 // Mutant: the first round that reads the marker removes it.
@@ -365,23 +365,23 @@ impl Pass<'_> {
             Age::Unstamped => {
                 // The data is gone, but a consumer may have read it earlier and still needs the outcome. The retention
                 // starts now.
-                trail.mark(Label::A4);
+                labels.mark(Label::A4);
                 if self.is_first_of(&batch) {
-                    trail.mark(if commit { Label::CommitOfEmpty } else { Label::AbortOfEmpty });
+                    labels.mark(if commit { Label::CommitOfEmpty } else { Label::AbortOfEmpty });
                 }
                 // A record header holds the round's time, and the retention is added when it is checked.
                 let delay = if setting.rules.markers == HorizonRule::RecordHeader { 0 } else { self.retention };
                 left.horizon = round.now + delay;
             }
-            Age::Before => trail.mark(Label::A5),
+            Age::Before => labels.mark(Label::A5),
             Age::Over => {
                 // Consumers have had the whole retention to reach the marker.
-                let kept = self.keeps_header(&batch, source, trail);
-                trail.mark(if kept { Label::A6Header } else { Label::A6Gone });
-                trail.mark(if commit { Label::CommitExpired } else { Label::AbortExpired });
+                let kept = self.keeps_header(&batch, source, labels);
+                labels.mark(if kept { Label::A6Header } else { Label::A6Gone });
+                labels.mark(if commit { Label::CommitExpired } else { Label::AbortExpired });
                 let swapped = self.log.batches.iter().take_while(|earlier| earlier.base < output.base);
                 if swapped.chain(&output.batches).any(|earlier| earlier.is_control() && !earlier.is_empty()) {
-                    trail.mark(Label::LaterMarkerFirst);
+                    labels.mark(Label::LaterMarkerFirst);
                 }
                 return kept.then(|| batch.emptied());
             }
@@ -403,7 +403,7 @@ impl Pass<'_> {
         horizon: u8,
         offset: u8,
         source: &Source<'_>,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Age {
         let Pass { setting, round, retention, .. } = *self;
         // Kafka removes a record in a round that starts exactly at its horizon.
@@ -418,7 +418,7 @@ impl Pass<'_> {
                 // Before KIP-534, a record expired once the last clean segment was a whole retention newer than the
                 // record's own segment. Nothing expires while no segment is clean.
                 let stays = round.clean_mtime == 0 || source.mtime + retention > round.clean_mtime;
-                trail.mark(if stays { Label::FileAge } else { Label::FileAgeOver });
+                labels.mark(if stays { Label::FileAge } else { Label::FileAgeOver });
                 if stays { Age::Before } else { Age::Over }
             }
             HorizonRule::CheckpointPair | HorizonRule::CheckpointList => {
@@ -436,7 +436,7 @@ impl Pass<'_> {
     }
 
     /// Returns true if a batch without remaining records must stay in the log as an empty header.
-    fn keeps_header(&self, batch: &Batch, source: &Source<'_>, trail: &mut Trail) -> bool {
+    fn keeps_header(&self, batch: &Batch, source: &Source<'_>, labels: &mut Labels) -> bool {
         let Pass { setting, log, round, .. } = *self;
         let producer = match batch.producer() {
             0 => None,
@@ -454,7 +454,7 @@ impl Pass<'_> {
         });
         if last_of_producer {
             let marker = batch.is_control();
-            trail.mark(if marker { Label::LastOfProducerMarker } else { Label::LastOfProducerData });
+            labels.mark(if marker { Label::LastOfProducerMarker } else { Label::LastOfProducerData });
         }
         // A replica takes its log end offset from the last batch that it fetches, so the batch at the end must stay.
         // Mutant: `LastNotKept` removes it (KAFKA-17076).
@@ -469,7 +469,7 @@ impl Pass<'_> {
                 },
             };
         if last_of_round {
-            trail.mark(Label::LastOfRound);
+            labels.mark(Label::LastOfRound);
         }
         last_of_producer || last_of_round
     }

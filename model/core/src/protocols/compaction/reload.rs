@@ -9,7 +9,7 @@
 use fencepost_fixtures::variants::CompactionRules;
 
 use super::batch::{Batch, NONE};
-use super::labels::Trail;
+use super::labels::Labels;
 use super::log::{Log, Producer, Segment};
 use crate::protocols::shared::bugs::Bugs;
 
@@ -17,7 +17,7 @@ impl Log {
     /// Removes every batch that reaches `to`. The log ends at `to`, also if that was inside a batch.
     pub fn truncate(&mut self, rules: &CompactionRules, to: u8, clock: u8) {
         self.drop_from(to, clock);
-        self.rebuild_from_batches(rules, &mut Trail::default());
+        self.rebuild_from_batches(rules, &mut Labels::default());
     }
 
     /// Removes the batches from `to` on, and leaves the producers as they are.
@@ -77,15 +77,15 @@ impl Log {
     /// Rebuilds the producers and the active segment's transaction index without a snapshot (`LogSegment#recover`).
     ///
     /// A transaction then starts at its first remaining batch. It has no entry if the cleaner removed all of its batches.
-    pub(super) fn rebuild_from_batches(&mut self, rules: &CompactionRules, trail: &mut Trail) {
+    pub(super) fn rebuild_from_batches(&mut self, rules: &CompactionRules, labels: &mut Labels) {
         let active = self.active();
         let mut replay = Self::new(0);
         for batch in self.replayed_batches() {
-            replay.append(rules, Bugs::default(), *batch, self.written_at(batch.base), &mut Trail::default());
+            replay.append(rules, Bugs::default(), *batch, self.written_at(batch.base), &mut Labels::default());
         }
         self.aborted.retain(|entry| entry.last < active);
         self.aborted.extend(replay.aborted.into_iter().filter(|entry| entry.last >= active));
-        self.producers = self.replayed(rules, trail);
+        self.producers = self.replayed(rules, labels);
         for (producer, replayed) in self.producers.iter_mut().zip(replay.producers) {
             producer.seen = if producer.exists { replayed.seen } else { 0 };
         }

@@ -11,7 +11,7 @@ use super::Setting;
 use super::batch::{Batch, NONE};
 use super::bounds::MAX_PRODUCERS;
 use super::broker::Broker;
-use super::labels::Trail;
+use super::labels::Labels;
 use super::log::{Log, Producer};
 use super::recopy::Output;
 use super::recovery::Moment;
@@ -65,7 +65,7 @@ impl Snapshots {
 fn apply<'a>(setting: &Setting, log: &Log, batches: impl Iterator<Item = &'a Batch>, state: &mut Log) {
     for batch in batches.filter(|batch| batch.producer() != 0) {
         let time = if setting.bounds.expiry.is_some() { log.written_at(batch.base) } else { 0 };
-        state.append(&setting.rules, Bugs::default(), *batch, time, &mut Trail::default());
+        state.append(&setting.rules, Bugs::default(), *batch, time, &mut Labels::default());
         if batch.base < log.high {
             state.producers[usize::from(batch.producer() - 1)].undecided = NONE;
         }

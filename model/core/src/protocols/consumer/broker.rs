@@ -7,11 +7,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::Setting;
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::{Epoch, EpochEnd, Epochs, Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{Fetch, Fetched, NOBODY, Refusal, Spec};
 use super::mutant::Mutant;
-use crate::protocols::replication::labels::Trail as CacheTrail;
+use crate::protocols::replication::labels::Labels as CacheLabels;
 
 /// One broker's replica of the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +62,7 @@ impl Broker {
 
     fn add_epoch(&mut self, setting: &Setting, epoch: Epoch, start: Offset) {
         if !setting.bounds.old_format {
-            self.epochs.assign(epoch, start, &mut CacheTrail::default());
+            self.epochs.assign(epoch, start, &mut CacheLabels::default());
         }
     }
 
@@ -93,19 +93,19 @@ impl Broker {
 
     /// Checks a request's current leader epoch and the broker's role (`docs/protocols/replication.md` 3.1). A request
     /// with an undefined epoch is not fenced.
-    fn check(&self, current: Epoch, leader_required: bool, trail: &mut Trail) -> Option<Refusal> {
+    fn check(&self, current: Epoch, leader_required: bool, labels: &mut Labels) -> Option<Refusal> {
         // The client missed an election, so it must refresh its metadata and validate its position.
         if current != UNDEFINED && self.leader_epoch > current {
-            trail.mark(Label::Fenced);
+            labels.mark(Label::Fenced);
             return Some(Refusal::FencedLeaderEpoch);
         }
         // The broker has not yet learned of the election, so its log may still diverge from the new leader's.
         if current != UNDEFINED && self.leader_epoch < current {
-            trail.mark(Label::Unknown);
+            labels.mark(Label::Unknown);
             return Some(Refusal::UnknownLeaderEpoch);
         }
         if leader_required && !self.leads {
-            trail.mark(Label::NotLeader);
+            labels.mark(Label::NotLeader);
             return Some(Refusal::NotLeaderOrFollower);
         }
         None
@@ -113,14 +113,14 @@ impl Broker {
 
     /// Handles a consumer's `Fetch` request at broker `me` (`docs/protocols/consumers.md` 4).
     #[must_use]
-    pub fn fetch(&self, setting: &Setting, me: u8, fetch: &Fetch, trail: &mut Trail) -> Fetched {
+    pub fn fetch(&self, setting: &Setting, me: u8, fetch: &Fetch, labels: &mut Labels) -> Fetched {
         if fetch.topic != NOBODY && fetch.topic != self.topic {
-            trail.mark(Label::OtherTopic);
+            labels.mark(Label::OtherTopic);
             return Fetched::Error(Refusal::UnknownTopicId);
         }
         let preferred = setting.bounds.preferred;
         let from_replica = me == preferred && preferred != NOBODY;
-        if let Some(refusal) = self.check(fetch.leader_epoch, !from_replica, trail) {
+        if let Some(refusal) = self.check(fetch.leader_epoch, !from_replica, labels) {
             return Fetched::Error(refusal);
         }
         // In the drafts of KIP-320, the leader detects truncation from the epoch of the consumer's last record.
@@ -132,22 +132,22 @@ impl Broker {
             // If a later epoch starts below the fetch offset, it has replaced the consumer's last record.
             let larger = self.epochs.iter().find(|(epoch, _)| *epoch > fetch.last_epoch);
             if larger.is_some_and(|(_, start)| start < fetch.offset) {
-                trail.mark(Label::LeaderDetects);
+                labels.mark(Label::LeaderDetects);
                 return Fetched::Error(Refusal::LogTruncation);
             }
         }
         // A leader redirects a consumer only to a replica that has the fetch offset, so it rejects an offset beyond its
         // own log first.
         if fetch.offset > self.log.end() {
-            trail.mark(Label::OutOfRange);
+            labels.mark(Label::OutOfRange);
             return Fetched::Error(Refusal::OffsetOutOfRange);
         }
         if self.leads && preferred != NOBODY && preferred != me {
-            trail.mark(Label::SentToReplica);
+            labels.mark(Label::SentToReplica);
             return Fetched::Preferred(preferred);
         }
         let stable = if setting.bounds.read_committed { self.log.last_stable(self.high) } else { self.high };
-        trail.mark(if fetch.offset < stable { Label::Records } else { Label::NoRecords });
+        labels.mark(if fetch.offset < stable { Label::Records } else { Label::NoRecords });
         Fetched::Records { log: self.log, high: self.high, to: stable, ghost: (self.topic, self.leader_epoch) }
     }
 
@@ -158,22 +158,22 @@ impl Broker {
         setting: &Setting,
         epoch: Epoch,
         current: Epoch,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<EpochEnd, Refusal> {
         // Mutant: `FollowerAnswers` responds even as a follower, whose log may differ from the leader's.
-        if let Some(refusal) = self.check(current, !setting.bugs.has(Mutant::FollowerAnswers), trail) {
+        if let Some(refusal) = self.check(current, !setting.bugs.has(Mutant::FollowerAnswers), labels) {
             return Err(refusal);
         }
         let end = self.log.end();
-        let mut at = self.epochs.end_of(epoch, end, &mut CacheTrail::default());
+        let mut at = self.epochs.end_of(epoch, end, &mut CacheLabels::default());
         if at == EpochEnd::UNDEFINED {
-            trail.mark(Label::EndUndefined);
+            labels.mark(Label::EndUndefined);
             // Mutant: `FutureEpochEndsAtLogEnd` claims to have an epoch that it has never seen.
             if setting.bugs.has(Mutant::FutureEpochEndsAtLogEnd) && (0..epoch).contains(&self.epochs.latest()) {
                 at = EpochEnd { epoch, end };
             }
         } else {
-            trail.mark(if at.epoch == epoch { Label::EndExact } else { Label::EndFloor });
+            labels.mark(if at.epoch == epoch { Label::EndExact } else { Label::EndFloor });
             // Mutant: `CurrentEpochAnswered` returns its current epoch instead of the one that ends at this offset.
             if setting.bugs.has(Mutant::CurrentEpochAnswered) {
                 at.epoch = self.leader_epoch;
@@ -188,9 +188,9 @@ impl Broker {
         setting: &Setting,
         spec: Spec,
         current: Epoch,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<(Offset, Epoch), Refusal> {
-        if let Some(refusal) = self.check(current, true, trail) {
+        if let Some(refusal) = self.check(current, true, labels) {
             return Err(refusal);
         }
         let epoch_of =
@@ -203,13 +203,13 @@ impl Broker {
         let end = if begun { Ok((latest, self.leader_epoch)) } else { Err(Refusal::OffsetNotAvailable) };
         match spec {
             Spec::Earliest => {
-                trail.mark(Label::ListEarliest);
+                labels.mark(Label::ListEarliest);
                 let epoch = if setting.bugs.has(Mutant::ListsCurrentEpoch) { self.leader_epoch } else { epoch_of(0) };
                 Ok((0, epoch))
             }
-            Spec::Latest => end.inspect(|_| trail.mark(Label::ListLatest)),
+            Spec::Latest => end.inspect(|_| labels.mark(Label::ListLatest)),
             Spec::At(wanted) => {
-                trail.mark(Label::ListTime);
+                labels.mark(Label::ListTime);
                 let found =
                     self.log.iter().find(|(offset, record)| *offset < latest && time(*offset, *record) >= wanted);
                 found.map_or(end, |(offset, record)| Ok((offset, setting.bounds.visible(record.epoch()))))

@@ -7,10 +7,10 @@ use fencepost_fixtures::variants::{
 };
 
 use super::Setting;
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
 use super::message::{Heard, Position, Refusal, Spec};
-use crate::protocols::replication::labels::Trail as CacheTrail;
+use crate::protocols::replication::labels::Labels as CacheLabels;
 
 /// The client's reaction to an `OffsetsForLeaderEpoch` response during position validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,18 +52,18 @@ pub(crate) fn on_validation_reply(
     history: &Epochs,
     closest: bool,
     reply: Result<EpochEnd, Refusal>,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> Reaction {
     let rules = &setting.rules;
     let policy = setting.bounds.reset;
     // An error says nothing about the log, so the position stays unvalidated.
     let Ok(at) = reply else {
-        trail.mark(Label::ValidationRefused);
+        labels.mark(Label::ValidationRefused);
         return Reaction::Retries;
     };
     // The leader cannot place the epoch, so nothing confirms the position and the divergent offset is unknown.
     if at.epoch == UNDEFINED || at.end == UNDEFINED {
-        trail.mark(Label::ValidationUndefined);
+        labels.mark(Label::ValidationUndefined);
         // franz-go keeps its position in this case.
         if rules.undefined == UndefinedAnswer::CannotTell {
             return Reaction::Fetches;
@@ -76,17 +76,17 @@ pub(crate) fn on_validation_reply(
     // The Java client does not check this.
     let other = rules.confirmation == Confirmation::EndOffsetAndEpoch && at.epoch != position.epoch;
     if !below && !other {
-        trail.mark(Label::ValidationHolds);
+        labels.mark(Label::ValidationHolds);
         return Reaction::Fetches;
     }
-    trail.mark(if below { Label::ValidationBelow } else { Label::ValidationOtherEpoch });
+    labels.mark(if below { Label::ValidationBelow } else { Label::ValidationOtherEpoch });
     if closest {
         return Reaction::MovesTo { offset: at.end.min(position.offset), epoch: at.epoch, again: false };
     }
     let throws = policy.is_none();
     // A client with an epoch history can find the exact divergence. It throws only when that search is complete.
     if rules.memory != EpochMemory::LastRecord && !history.is_empty() {
-        let (offset, epoch, finished) = divergence(history, position.offset, at, trail);
+        let (offset, epoch, finished) = divergence(history, position.offset, at, labels);
         return if throws && finished {
             Reaction::Throws(EpochEnd { epoch, end: offset })
         } else {
@@ -100,7 +100,7 @@ pub(crate) fn on_validation_reply(
     // The logs may diverge anywhere in an earlier epoch, and one offset and epoch cannot show where. The variants guess
     // differently (`docs/protocols/consumers.md` 7j).
     if at.epoch != position.epoch && rules.confirmation == Confirmation::EndOffsetAndEpoch {
-        trail.mark(Label::OnePairDoesNotTell);
+        labels.mark(Label::OnePairDoesNotTell);
         match rules.unknown {
             UnknownDivergence::EndOffset => {
                 if let (false, Some(strategy)) = (below, policy) {
@@ -132,8 +132,8 @@ pub(crate) fn on_validation_reply(
 /// request epoch 2 -> "epoch 1 ends at 3". The consumer has no epoch 1, so it moves to offset 2 with epoch 0.
 /// request epoch 0 -> "epoch 0 ends at 1". Both have epoch 0, so the logs diverge at offset 1.
 /// ```
-pub fn divergence(history: &Epochs, end: Offset, at: EpochEnd, trail: &mut Trail) -> (Offset, Epoch, bool) {
-    let own = history.end_of(at.epoch, end, &mut CacheTrail::default());
+pub fn divergence(history: &Epochs, end: Offset, at: EpochEnd, labels: &mut Labels) -> (Offset, Epoch, bool) {
+    let own = history.end_of(at.epoch, end, &mut CacheLabels::default());
     if own.end == UNDEFINED {
         // The history has no end offset for this epoch, so the leader's response is the best estimate.
         return (at.end.min(end), at.epoch, true);
@@ -141,10 +141,10 @@ pub fn divergence(history: &Epochs, end: Offset, at: EpochEnd, trail: &mut Trail
     // Both logs have this epoch, so they agree up to the lower of its two end offsets. Otherwise the client never read
     // the leader's epoch, and must validate its own next lower epoch.
     if own.epoch == at.epoch {
-        trail.mark(Label::WalkFound);
+        labels.mark(Label::WalkFound);
         (own.end.min(at.end).min(end), at.epoch, true)
     } else {
-        trail.mark(Label::WalkAgain);
+        labels.mark(Label::WalkAgain);
         let offset = own.end.min(end);
         epoch_at(history, offset - 1).map_or((offset, at.epoch, true), |epoch| (offset, epoch, false))
     }
@@ -181,7 +181,7 @@ pub(crate) fn on_fetch_error(
     current: bool,
     from_replica: bool,
     error: Refusal,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> FetchError {
     match error {
         // The client's metadata may be outdated.
@@ -189,31 +189,31 @@ pub(crate) fn on_fetch_error(
         | Refusal::FencedLeaderEpoch
         | Refusal::OffsetNotAvailable
         | Refusal::UnknownTopicId => {
-            trail.mark(Label::FetchAsksMetadata);
+            labels.mark(Label::FetchAsksMetadata);
             FetchError::AsksForMetadata
         }
         // The broker is behind the client's metadata, and will catch up.
         Refusal::UnknownLeaderEpoch => {
-            trail.mark(Label::FetchAgain);
+            labels.mark(Label::FetchAgain);
             FetchError::FetchesAgain
         }
         // The follower may only be lagging, so the leader must decide.
         Refusal::OffsetOutOfRange if from_replica => {
-            trail.mark(Label::FetchLeavesReplica);
+            labels.mark(Label::FetchLeavesReplica);
             FetchError::LeavesReplica
         }
         // The remaining errors concern the requested offset, which the client no longer uses.
         _ if !current => {
-            trail.mark(Label::FetchDropped);
+            labels.mark(Label::FetchDropped);
             FetchError::Drops
         }
         Refusal::OffsetOutOfRange => {
-            trail.mark(Label::FetchRange);
+            labels.mark(Label::FetchRange);
             setting.bounds.reset.map_or(FetchError::Throws, FetchError::Resets)
         }
         // The error has no divergent offset, so the client must request it.
         Refusal::LogTruncation => {
-            trail.mark(Label::FetchTruncated);
+            labels.mark(Label::FetchTruncated);
             FetchError::Asks
         }
     }
@@ -225,7 +225,7 @@ pub(crate) fn accepts_metadata(
     setting: &Setting,
     (topic, last_seen): (u8, Epoch),
     heard: &Heard,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> bool {
     let rules = &setting.rules;
     let accepted = match rules.topic {
@@ -237,7 +237,7 @@ pub(crate) fn accepts_metadata(
         // The partition epoch rises when the topic is recreated, so it orders all metadata (KIP-232).
         TopicIdentity::PartitionEpoch => (heard.topic, heard.epoch) >= (topic, last_seen),
     };
-    trail.mark(match (accepted, heard.topic == topic) {
+    labels.mark(match (accepted, heard.topic == topic) {
         (true, true) => Label::MetadataAccepted,
         (true, false) => Label::MetadataOtherTopic,
         (false, _) => Label::MetadataPassedOver,

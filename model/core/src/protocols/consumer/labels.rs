@@ -217,4 +217,4 @@ pub(crate) fn description(label: Label) -> &'static str {
 }
 
 /// The labels that one step has reached.
-pub type Trail = LabelSet<Label>;
+pub type Labels = LabelSet<Label>;

@@ -67,7 +67,7 @@ use std::sync::Arc;
 use self::actors::Actor;
 use self::client::Effect;
 use self::cluster::Answered;
-use self::labels::Trail;
+use self::labels::Labels;
 use self::message::CONSUMER;
 pub use self::setting::{Setting, bounds, mutant};
 use crate::engine::events::Events;
@@ -134,11 +134,11 @@ impl Consumer {
 
     /// Returns the coverage labels of a step.
     #[must_use]
-    pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
+    pub fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Labels {
         match self.done(before, action) {
-            None => Trail::default(),
-            Some(Done::Cluster(answered)) => answered.trail,
-            Some(Done::Consumer(effect)) => effect.trail,
+            None => Labels::default(),
+            Some(Done::Cluster(answered)) => answered.labels,
+            Some(Done::Consumer(effect)) => effect.labels,
         }
     }
 }

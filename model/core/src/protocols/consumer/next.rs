@@ -8,7 +8,7 @@ use fencepost_fixtures::variants::Lookup;
 use super::Setting;
 use super::client::{Client, Effect, State, Thrown};
 use super::cluster::{Answered, Cluster};
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::{Kind, MAX_EPOCHS, Offset, UNDEFINED};
 use super::message::{Heard, Msg, NOBODY, Purpose, Target, Timer};
 use crate::protocols::shared::steps::steps;
@@ -32,32 +32,32 @@ steps! {
     steps {
         // The controller elects another leader. If that one is not in sync, records that the consumer has read can vanish.
         Elect(id) if leader.is_some() && has_epochs, for id in brokers(), if id != elected.leader && may_elect(setting, cluster, id)
-            => cluster.elect(setting, id, &mut output.trail);
+            => cluster.elect(setting, id, &mut output.labels);
 
         // The winner learns of its election.
-        Lead(id) if leader.is_none(), for id in [elected.leader] => cluster.lead(setting, id, &mut output.trail);
+        Lead(id) if leader.is_none(), for id in [elected.leader] => cluster.lead(setting, id, &mut output.labels);
 
         // A broker learns of the leader, truncates to its log and copies the rest.
         Follow(id), for id in brokers(), if id != elected.leader && may_follow(setting, cluster, id)
-            => cluster.follow(id, &mut output.trail);
+            => cluster.follow(id, &mut output.labels);
 
         // A leader appends a batch. It may already have been replaced.
         Append(id), for id in brokers(),
             if has_room(id, bounds.batch.cast_signed()) && cluster.appended[usize::from(id)] < bounds.appends[usize::from(id)]
-            => cluster.append(setting, id, &mut output.trail);
+            => cluster.append(setting, id, &mut output.labels);
 
         // A producer writes a transactional record, and then its marker.
         AppendTransactional(id) if may_transact && log.iter().all(|(_, record)| record.kind() == Kind::Plain), for id in [elected.leader]
-            => cluster.append_transactional(setting, id, &mut output.trail);
+            => cluster.append_transactional(setting, id, &mut output.labels);
         EndTransaction(id, commit) if may_transact && log.last_stable(log.end()) < log.end(), for (id, commit) in [(elected.leader, true)]
-            => cluster.end_transaction(setting, id, commit, &mut output.trail);
+            => cluster.end_transaction(setting, id, commit, &mut output.labels);
 
         // A leader commits its log, because a follower has all of it.
-        HighWatermark(id), for id in brokers(), if may_commit(setting, cluster, id) => cluster.raise_high(id, &mut output.trail);
+        HighWatermark(id), for id in brokers(), if may_commit(setting, cluster, id) => cluster.raise_high(id, &mut output.labels);
 
         // The topic is deleted and created again, so its leader epochs restart.
         Recreate(id) if leader.is_some() && bounds.recreations > cluster.topic, for id in brokers()
-            => cluster.recreate(setting, id, &mut output.trail);
+            => cluster.recreate(setting, id, &mut output.labels);
 
         // This replaces the consumer's step `Metadata` if metadata travels in messages.
         Tell(answer) if bounds.told_by_message && told < bounds.metadata, for answer in cluster.answers()
@@ -83,7 +83,7 @@ steps! {
             => client.refresh_metadata(setting, answer, effect);
 
         // The application polls.
-        Poll if client.idle => effect.trail.mark(Label::Polls);
+        Poll if client.idle => effect.labels.mark(Label::Polls);
 
         // The back-off of a reset or a validation ends.
         Elapse if matches!(client.state, State::AwaitReset | State::AwaitValidation) && client.waits && client.asking == NOBODY
@@ -118,16 +118,16 @@ steps! {
 
 /// A broker receives a request, and returns its response. It first checks the request's leader epoch.
 #[deny(clippy::wildcard_enum_match_arm)]
-pub(super) fn cluster_receives(cluster: &Cluster, setting: &Setting, msg: Msg, trail: &mut Trail) -> Msg {
+pub(super) fn cluster_receives(cluster: &Cluster, setting: &Setting, msg: Msg, labels: &mut Labels) -> Msg {
     match msg {
         Msg::Fetch(way, fetch) => {
-            Msg::FetchReply(way, fetch, cluster.broker(way.broker).fetch(setting, way.broker, &fetch, trail))
+            Msg::FetchReply(way, fetch, cluster.broker(way.broker).fetch(setting, way.broker, &fetch, labels))
         }
         Msg::EpochEnd(way, purpose, sent) => {
-            Msg::EpochEndReply(way, purpose, sent, cluster.epoch_end(setting, way.broker, &sent, trail))
+            Msg::EpochEndReply(way, purpose, sent, cluster.epoch_end(setting, way.broker, &sent, labels))
         }
         Msg::ListOffsets(way, spec, epoch) => {
-            Msg::ListOffsetsReply(way, spec, epoch, cluster.broker(way.broker).list(setting, spec, epoch, trail))
+            Msg::ListOffsetsReply(way, spec, epoch, cluster.broker(way.broker).list(setting, spec, epoch, labels))
         }
         Msg::FetchReply(..) | Msg::EpochEndReply(..) | Msg::ListOffsetsReply(..) | Msg::Metadata(_) => msg,
     }

@@ -7,7 +7,7 @@ use fencepost_fixtures::variants::{CommitCheck, CurrentEpoch, FencingRules, Rele
 use super::Setting;
 use super::bounds::MAX_SLOTS;
 use super::coordinator::{Coordinator, Member, Phase};
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::mutant::Mutant;
 use super::partitions::Partitions;
 use super::planted::accepts_partition;
@@ -51,7 +51,7 @@ pub(super) fn check_partition(
     epoch: i8,
     partition: u8,
     others: Partitions,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> Result<(), ()> {
     assert!(member.exists(), "the commit of an unknown member is decided before its epoch is compared");
     let owned = member.owned().contains(partition);
@@ -60,7 +60,7 @@ pub(super) fn check_partition(
         return Ok(());
     }
     if epoch == member.epoch {
-        trail.mark(if owned {
+        labels.mark(if owned {
             Label::CommitEqualOwner
         } else if others.contains(partition) {
             Label::CommitEqualOthers
@@ -78,7 +78,7 @@ pub(super) fn check_partition(
     }
     // The coordinator has no record of this epoch, so it cannot tell what the client owned.
     if epoch > member.epoch {
-        trail.mark(Label::CommitAbove);
+        labels.mark(Label::CommitAbove);
         return Err(());
     }
     // The epoch is older. Either a heartbeat overtook a valid commit, or the commit comes from a former owner.
@@ -86,42 +86,42 @@ pub(super) fn check_partition(
         CommitCheck::None => Ok(()),
         // Before KIP-1251, the coordinator cannot tell these cases apart, so it rejects both.
         CommitCheck::Strict => {
-            trail.mark(Label::CommitOlderStale);
+            labels.mark(Label::CommitOlderStale);
             Err(())
         }
         // If the member has revoked nothing since the commit's epoch, it still owns every partition that it owned then.
         CommitCheck::RevocationEpoch => {
             if member.mark < epoch {
-                trail.mark(Label::CommitOlderAccepted);
+                labels.mark(Label::CommitOlderAccepted);
                 return Ok(());
             }
-            trail.mark(Label::CommitOlderStale);
+            labels.mark(Label::CommitOlderStale);
             Err(())
         }
         CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned => {
-            check_assignment_epoch(member, epoch, partition, trail)
+            check_assignment_epoch(member, epoch, partition, labels)
         }
     }
 }
 
 /// The check of KIP-1251: an older epoch is valid if the member has owned the partition ever since that epoch.
-fn check_assignment_epoch(member: &Member, epoch: i8, partition: u8, trail: &mut Trail) -> Result<(), ()> {
+fn check_assignment_epoch(member: &Member, epoch: i8, partition: u8, labels: &mut Labels) -> Result<(), ()> {
     let owned = member.owned().contains(partition);
     let since = member.since[usize::from(partition)];
     let pending = member.pending.contains(partition);
     // A released partition may have a new owner. A pending one still belongs to the member, which must be able
     // to commit its final offset.
     if !owned {
-        trail.mark(Label::CommitOlderNotAssigned);
+        labels.mark(Label::CommitOlderNotAssigned);
         return Err(());
     }
     // An epoch below the assignment epoch dates from an earlier period of ownership. Another member may have
     // committed in between.
     if epoch < since {
-        trail.mark(Label::CommitOlderThanAssignment);
+        labels.mark(Label::CommitOlderThanAssignment);
         return Err(());
     }
-    trail.mark(if pending { Label::CommitOlderPending } else { Label::CommitOlderAccepted });
+    labels.mark(if pending { Label::CommitOlderPending } else { Label::CommitOlderAccepted });
     Ok(())
 }
 
@@ -151,7 +151,7 @@ impl Coordinator {
         setting: &Setting,
         rules: &FencingRules,
         request: &CommitRequest,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<(), (KafkaError, Partitions)> {
         let &CommitRequest { slot, epoch, partitions, transactional, version, instance } = request;
         let refuse = |error| Err((error, Partitions::NONE));
@@ -183,7 +183,7 @@ impl Coordinator {
             if setting.bugs.has(Mutant::UnknownAccepted) || (setting.bugs.has(Mutant::ReplacedAccepted) && replaced) {
                 return Ok(());
             }
-            trail.mark(Label::CommitUnknown);
+            labels.mark(Label::CommitUnknown);
             return refuse(KafkaError::UnknownMemberId);
         }
         // Versions before 9 cannot return STALE_MEMBER_EPOCH, which members of the consumer protocol must handle.
@@ -194,13 +194,13 @@ impl Coordinator {
         let others = self.owned_by_others(setting, slot);
         let mut before = Partitions::NONE;
         for partition in partitions.iter() {
-            if !accepts_partition(setting.bugs, check, member, epoch, partition, others, trail) {
+            if !accepts_partition(setting.bugs, check, member, epoch, partition, others, labels) {
                 let error = if transactional && !own_error {
-                    trail.mark(Label::TxnIllegalGeneration);
+                    labels.mark(Label::TxnIllegalGeneration);
                     KafkaError::IllegalGeneration
                 } else {
                     if transactional {
-                        trail.mark(Label::TxnStale);
+                        labels.mark(Label::TxnStale);
                     }
                     KafkaError::StaleMemberEpoch
                 };
@@ -228,9 +228,9 @@ impl Coordinator {
         rules: &FencingRules,
         request: &CommitRequest,
         id: u8,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<(), KafkaError> {
-        match self.check_commit(setting, rules, request, trail) {
+        match self.check_commit(setting, rules, request, labels) {
             Ok(()) => {
                 self.store(request.partitions, id);
                 Ok(())
@@ -261,10 +261,10 @@ impl Coordinator {
         rules: &FencingRules,
         request: &CommitRequest,
         id: u8,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<(), KafkaError> {
-        self.check_commit(setting, rules, request, trail).map_err(|(error, _)| error)?;
-        trail.mark(Label::TxnStaged);
+        self.check_commit(setting, rules, request, labels).map_err(|(error, _)| error)?;
+        labels.mark(Label::TxnStaged);
         for partition in request.partitions.iter() {
             self.staged[usize::from(partition)] = id;
         }
@@ -274,9 +274,9 @@ impl Coordinator {
 
     /// Handles a transaction marker, which applies or discards the staged offsets. The member epoch is not checked
     /// again.
-    pub fn end_transaction(&mut self, setting: &Setting, commit: bool, trail: &mut Trail) {
+    pub fn end_transaction(&mut self, setting: &Setting, commit: bool, labels: &mut Labels) {
         if self.staged.iter().all(|id| *id == 0) {
-            trail.mark(Label::MarkerNothing);
+            labels.mark(Label::MarkerNothing);
         }
         for index in 0..self.staged.len() {
             let id = self.staged[index];
@@ -287,11 +287,11 @@ impl Coordinator {
             // Mutant: `MarkerWins` replaces it.
             let newer = u8::try_from(index).is_ok_and(|index| self.newer.contains(index));
             if !commit {
-                trail.mark(Label::MarkerAborts);
+                labels.mark(Label::MarkerAborts);
             } else if newer && !setting.bugs.has(Mutant::MarkerWins) {
-                trail.mark(Label::MarkerOlder);
+                labels.mark(Label::MarkerOlder);
             } else {
-                trail.mark(Label::MarkerCommits);
+                labels.mark(Label::MarkerCommits);
                 self.committed[index] = id;
             }
             self.staged[index] = 0;
@@ -300,7 +300,7 @@ impl Coordinator {
     }
 
     /// Checks the member id and epoch of an `OffsetFetch` (`docs/protocols/fencing.md` 3.6).
-    pub fn check_fetch(&self, setting: &Setting, slot: u8, epoch: i8, trail: &mut Trail) -> Result<(), KafkaError> {
+    pub fn check_fetch(&self, setting: &Setting, slot: u8, epoch: i8, labels: &mut Labels) -> Result<(), KafkaError> {
         if !self.group_exists() {
             return Ok(());
         }
@@ -308,29 +308,29 @@ impl Coordinator {
             return Ok(());
         }
         if usize::from(slot) >= MAX_SLOTS || !self.member(slot).exists() {
-            trail.mark(Label::FetchUnknown);
+            labels.mark(Label::FetchUnknown);
             return Err(KafkaError::UnknownMemberId);
         }
         // KIP-1251 relaxes only commits. A fetch still needs the exact member epoch.
         // Mutant: `FetchRelaxed` accepts any epoch.
         if epoch != self.member(slot).epoch && !setting.bugs.has(Mutant::FetchRelaxed) {
-            trail.mark(Label::FetchStale);
+            labels.mark(Label::FetchStale);
             return Err(KafkaError::StaleMemberEpoch);
         }
         Ok(())
     }
 
     /// Returns the id of a partition's stored commit, or 0 for none. With `stable`, it fails while an offset is staged.
-    pub fn read(&self, setting: &Setting, partition: u8, stable: bool, trail: &mut Trail) -> Result<u8, KafkaError> {
+    pub fn read(&self, setting: &Setting, partition: u8, stable: bool, labels: &mut Labels) -> Result<u8, KafkaError> {
         let index = usize::from(partition);
         // The open transaction may still commit, and the new owner would then process its records again.
         // Mutant: `FetchIgnoresStaged` returns the old offset.
         if stable && self.staged[index] != 0 && !setting.bugs.has(Mutant::FetchIgnoresStaged) {
-            trail.mark(Label::FetchUnstable);
+            labels.mark(Label::FetchUnstable);
             return Err(KafkaError::UnstableOffsetCommit);
         }
         let id = self.committed[index];
-        trail.mark(if id == 0 { Label::FetchNothing } else { Label::FetchOffset });
+        labels.mark(if id == 0 { Label::FetchNothing } else { Label::FetchOffset });
         Ok(id)
     }
 }

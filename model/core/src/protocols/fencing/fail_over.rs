@@ -15,7 +15,7 @@ use smallvec::SmallVec;
 
 use super::Setting;
 use super::coordinator::{AWAY, Coordinator, Phase};
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::message::Msg;
 use super::mutant::Mutant;
 use super::partitions::MAX_PARTITIONS;
@@ -120,30 +120,30 @@ impl Coordinator {
     }
 
     /// Advances the high watermark to the log end offset.
-    pub fn replicate(&mut self, held: &mut Held, trail: &mut Trail) {
-        trail.mark(Label::Replicated);
+    pub fn replicate(&mut self, held: &mut Held, labels: &mut Labels) {
+        labels.mark(Label::Replicated);
         held.replicated = self.persisted();
     }
 
     /// Fails over to another broker, which runs the second release if `other` is true. The environment carries over.
-    pub fn fail_over(&mut self, setting: &Setting, held: &mut Held, other: bool, trail: &mut Trail) {
+    pub fn fail_over(&mut self, setting: &Setting, held: &mut Held, other: bool, labels: &mut Labels) {
         let before = rules_of(setting, self);
         let mut next = *self;
         next.other = other;
         let rules = rules_of(setting, &next);
         if rules.release < before.release {
-            trail.mark(Label::RolledBack);
+            labels.mark(Label::RolledBack);
         }
-        self.take_over(setting, &rules, held, trail);
+        self.take_over(setting, &rules, held, labels);
         self.other = other;
         self.fail_overs += 1;
     }
 
     /// Replaces the state with the one at the high watermark, as loaded by a broker with `rules`. Waiting responses are
     /// discarded.
-    pub fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
+    pub fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, labels: &mut Labels) {
         let lost = held.lags(self);
-        trail.mark(if lost { Label::FailedOverLoss } else { Label::FailedOver });
+        labels.mark(if lost { Label::FailedOverLoss } else { Label::FailedOver });
         let before = *self;
         *self = Self {
             script: before.script,
@@ -153,7 +153,7 @@ impl Coordinator {
             fail_overs: before.fail_overs,
             ..held.replicated
         };
-        self.load(setting, rules, trail);
+        self.load(setting, rules, labels);
         // Mutant: `LoadForgets` loses committed offsets that were below the high watermark.
         if setting.bugs.has(Mutant::LoadForgets) {
             self.committed = [0; MAX_PARTITIONS];
@@ -163,11 +163,11 @@ impl Coordinator {
     }
 
     /// Finishes a load: fills in missing assignment epochs and restarts the timers.
-    fn load(&mut self, setting: &Setting, rules: &FencingRules, trail: &mut Trail) {
+    fn load(&mut self, setting: &Setting, rules: &FencingRules, labels: &mut Labels) {
         for member in self.members.iter_mut().filter(|member| member.exists()) {
             if stores_assignment_epochs(rules) {
                 for since in member.since.iter_mut().filter(|since| **since == MISSING) {
-                    trail.mark(Label::LoadedWithoutEpochs);
+                    labels.mark(Label::LoadedWithoutEpochs);
                     // The member epoch is never below the true assignment epoch, so this default can only reject more
                     // commits.
                     // Mutant: `LoadsZero` uses 0, which accepts commits from before the assignment.

@@ -8,7 +8,7 @@ use super::actors::{MAX_CONSUMERS, Start, instance_of};
 use super::assignor::Assignor;
 use super::consumer::{Consumer, Life};
 use super::coordinator::{Coordinator, HeartbeatRequest};
-use super::labels::Trail;
+use super::labels::Labels;
 use super::partitions::Partitions;
 
 /// One of the steps that build the initial state.
@@ -49,9 +49,9 @@ pub fn setup(setting: &Setting) -> (Vec<SetupStep>, Coordinator) {
 }
 
 fn apply(setting: &Setting, coordinator: &mut Coordinator, step: SetupStep) {
-    let mut trail = Trail::default();
+    let mut labels = Labels::default();
     let request = match step {
-        SetupStep::Interval => return coordinator.expire_interval(&mut trail),
+        SetupStep::Interval => return coordinator.expire_interval(&mut labels),
         SetupStep::Join(slot) => HeartbeatRequest {
             slot,
             epoch: 0,
@@ -70,7 +70,7 @@ fn apply(setting: &Setting, coordinator: &mut Coordinator, step: SetupStep) {
         },
     };
     // Ignore the result: every variant accepts the heartbeats that build the initial group, and a test checks that.
-    let _ = coordinator.heartbeat(setting, &setting.rules, &request, &mut trail);
+    let _ = coordinator.heartbeat(setting, &setting.rules, &request, &mut labels);
 }
 
 /// Returns the initial states of the coordinator, the consumers and the assignor.

@@ -1,6 +1,6 @@
 //! Coverage labels: one for each branch of the coordinator's decisions, and for each change of member state.
 //!
-//! Handlers record labels in a [`Trail`], and `check` reports any label that no configuration reaches. Branches that
+//! Handlers record labels in its [`Labels`], and `check` reports any label that no configuration reaches. Branches that
 //! the model's clients cannot reach therefore have no label: malformed requests, old request versions, requests without
 //! a member id, and requests for an unknown group. Traces in `fixtures/written` cover those.
 
@@ -224,4 +224,4 @@ pub enum Label {
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
 /// The labels that one step has reached.
-pub type Trail = LabelSet<Label>;
+pub type Labels = LabelSet<Label>;

@@ -83,7 +83,7 @@ use std::sync::Arc;
 
 use self::actors::{Actor, Broker, COORDINATOR, Input, Role};
 use self::coordinator::Coordinator;
-use self::labels::Trail;
+use self::labels::Labels;
 use self::message::Msg;
 pub use self::setting::{Setting, bounds, mutant};
 use crate::engine::events::Events;
@@ -131,14 +131,14 @@ impl Fencing {
 
     /// Returns the coverage labels of a step. They are empty unless the coordinator takes the step.
     #[must_use]
-    pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
+    pub fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Labels {
         let mut broker = before.actors.broker.clone();
         match action {
             Action::Deliver(envelope) if envelope.dst == COORDINATOR => {
-                broker.receive(&self.setting, envelope.src, envelope.msg).trail
+                broker.receive(&self.setting, envelope.src, envelope.msg).labels
             }
-            Action::Timeout(COORDINATOR, timer) => broker.step(&self.setting, Input::Timer(*timer)).trail,
-            _ => Trail::default(),
+            Action::Timeout(COORDINATOR, timer) => broker.step(&self.setting, Input::Timer(*timer)).labels,
+            _ => Labels::default(),
         }
     }
 }

@@ -11,7 +11,7 @@ use super::assignor::Assignor;
 use super::consumer::{Consumer, Life};
 use super::coordinator::{ABSENT, AWAY, Coordinator};
 use super::fail_over::rules_of;
-use super::labels::Trail;
+use super::labels::Labels;
 use super::message::{Msg, Timer};
 use super::partitions::{TOPIC_T, TOPIC_U};
 use super::producer::{Producer, Stage};
@@ -110,7 +110,7 @@ pub(super) fn coordinator_receives(
     now: &mut Coordinator,
     setting: &Setting,
     msg: Msg,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> (Option<Msg>, bool) {
     let rules = &rules_of(setting, now);
     match msg {
@@ -121,7 +121,7 @@ pub(super) fn coordinator_receives(
         }
         // The member is reconciled with the target, which can raise its epoch.
         Msg::Heartbeat(heartbeat) => {
-            match now.heartbeat(setting, rules, &heartbeat_request(setting, &heartbeat), trail) {
+            match now.heartbeat(setting, rules, &heartbeat_request(setting, &heartbeat), labels) {
                 Ok(answer) => (
                     Some(Msg::HeartbeatAnswer { seq: heartbeat.seq, epoch: answer.epoch, assigned: answer.assigned }),
                     false,
@@ -131,26 +131,26 @@ pub(super) fn coordinator_receives(
         }
         // `commit.rs` decides if a commit is fenced (KIP-1251). A transactional one is staged until its marker arrives.
         Msg::Commit(commit) => {
-            let error = now.commit(setting, rules, &commit_request(&commit, false), commit.id, trail).err();
+            let error = now.commit(setting, rules, &commit_request(&commit, false), commit.id, labels).err();
             (Some(Msg::CommitAnswer { id: commit.id, error }), error.is_some())
         }
         Msg::TxnCommit(commit) => {
-            let error = now.stage(setting, rules, &commit_request(&commit, true), commit.id, trail).err();
+            let error = now.stage(setting, rules, &commit_request(&commit, true), commit.id, labels).err();
             (Some(Msg::TxnAnswer { id: commit.id, error }), error.is_some())
         }
         Msg::EndTransaction { commit } => {
-            now.end_transaction(setting, commit, trail);
+            now.end_transaction(setting, commit, labels);
             (Some(Msg::TransactionEnded { commit }), false)
         }
         // A new owner reads the committed offset.
         Msg::Fetch(fetch) => {
-            let result = read(setting, now, &fetch, trail);
+            let result = read(setting, now, &fetch, labels);
             let answer = Msg::FetchAnswer { partition: fetch.partition, id: result.unwrap_or(0), error: result.err() };
             (Some(answer), result.is_err())
         }
         // Clients do not wait for the response to a leave request, so the model sends none.
         Msg::Leave { slot, epoch } => {
-            (None, now.leave(setting, rules, slot, epoch, instance_of(setting, slot), trail).is_err())
+            (None, now.leave(setting, rules, slot, epoch, instance_of(setting, slot), labels).is_err())
         }
         Msg::HeartbeatAnswer { .. }
         | Msg::HeartbeatRefusal { .. }
@@ -173,13 +173,13 @@ steps! {
     steps {
         // A member's session expires, or it fails to revoke in time. The assignment interval is much shorter than both.
         Session(slot) if !now.interval_runs && now.sessions < bounds.sessions, for slot in now.slots(), if now.member(slot).timed
-            => broker.expire_session(setting, slot, &mut effect.trail);
+            => broker.expire_session(setting, slot, &mut effect.labels);
         Rebalance(slot) if !now.interval_runs && now.rebalances < bounds.rebalances,
             for slot in now.slots(), if now.member(slot).armed != 0 && now.member(slot).heard
-            => broker.expire_rebalance(setting, slot, &mut effect.trail);
+            => broker.expire_rebalance(setting, slot, &mut effect.labels);
 
         // The assignment interval ends, so the coordinator may compute a new target (KIP-1263).
-        Interval if now.interval_runs => broker.expire_interval(&mut effect.trail);
+        Interval if now.interval_runs => broker.expire_interval(&mut effect.labels);
 
         // The coordinator's writes are replicated, which releases their responses.
         Replicate if broker.held.as_ref().is_some_and(|held| held.lags(now)) => broker.replicate(effect);

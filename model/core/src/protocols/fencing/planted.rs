@@ -4,7 +4,7 @@ use fencepost_fixtures::variants::CommitCheck;
 
 use super::commit::check_partition;
 use super::coordinator::Member;
-use super::labels::Trail;
+use super::labels::Labels;
 use super::mutant::Mutant;
 use super::partitions::Partitions;
 use crate::protocols::shared::bugs::Bugs;
@@ -18,11 +18,11 @@ pub(super) fn accepts_partition(
     epoch: i8,
     partition: u8,
     others: Partitions,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> bool {
     if bugs.is_empty() || epoch >= member.epoch {
         // `NewerAccepted` accepts an epoch of which the coordinator has no record.
-        return check_partition(check, member, epoch, partition, others, trail).is_ok()
+        return check_partition(check, member, epoch, partition, others, labels).is_ok()
             || epoch > member.epoch && bugs.has(Mutant::NewerAccepted);
     }
     let mut seen = *member;
@@ -35,6 +35,6 @@ pub(super) fn accepts_partition(
     *since = if bugs.has(Mutant::EpochIgnored) { i8::MIN } else { *since + i8::from(bugs.has(Mutant::OffByOne)) };
     // `OwnershipIgnored` accepts a partition that the member does not own.
     let checks_ownership = matches!(check, CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned);
-    check_partition(check, &seen, epoch, partition, others, trail).is_ok()
+    check_partition(check, &seen, epoch, partition, others, labels).is_ok()
         || bugs.has(Mutant::OwnershipIgnored) && checks_ownership && !seen.owned().contains(partition)
 }

@@ -17,7 +17,7 @@ use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, Unrevoked
 
 use super::Setting;
 use super::coordinator::{Coordinator, Member, Phase};
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::mutant::Mutant;
 use super::partitions::Partitions;
 
@@ -58,7 +58,7 @@ pub fn reconcile(
     slot: u8,
     owned: Option<Partitions>,
     subscription_changed: bool,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> bool {
     let index = usize::from(slot);
     let before = coordinator.members[index];
@@ -81,11 +81,11 @@ pub fn reconcile(
         subscription_changed: subscription_changed && filter,
         subscribed,
     };
-    let after = table(setting, rules, &before, &inputs, trail);
+    let after = table(setting, rules, &before, &inputs, labels);
     if after == before {
         return false;
     }
-    mark_change(&before, &after, trail);
+    mark_change(&before, &after, labels);
     coordinator.members[index] = after;
     // Mutant: `RegrantForgetsOwner` loses the owner of a pending partition that is assigned back, so it looks free.
     if setting.bugs.has(Mutant::RegrantForgetsOwner) {
@@ -96,19 +96,19 @@ pub fn reconcile(
 }
 
 /// Returns the member's next state, according to its current one (`CurrentAssignmentBuilder#build`).
-fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
+fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, labels: &mut Labels) -> Member {
     assert!(!member.assigned.meets(member.pending), "a partition is either assigned or pending revocation");
     assert!(member.pending.is_empty() || member.phase == Phase::Unrevoked, "only UNREVOKED waits for a revocation");
     match member.phase {
         // There is a newer target, so the member starts to move towards it.
         Phase::Stable if member.epoch != inputs.epoch => {
-            trail.mark(Label::StableNext);
-            next(setting, rules, member, member.epoch, inputs, trail)
+            labels.mark(Label::StableNext);
+            next(setting, rules, member, member.epoch, inputs, labels)
         }
         // The new target is delayed, but the member must already stop consuming the topics that it dropped.
         Phase::Stable if inputs.subscription_changed => {
-            trail.mark(Label::StableStrip);
-            strip(setting, rules, member, inputs, trail)
+            labels.mark(Label::StableStrip);
+            strip(setting, rules, member, inputs, labels)
         }
         // The member has reached the current target.
         Phase::Stable => *member,
@@ -120,23 +120,23 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
             let mut whole = *member;
             whole.assigned = member.assigned | member.pending;
             whole.pending = Partitions::NONE;
-            next(setting, rules, &whole, member.epoch, &silent, trail)
+            next(setting, rules, &whole, member.epoch, &silent, labels)
         }
         // The client may still consume the pending partitions, so the member keeps its epoch and waits, even if there
         // is a newer target. Only a subscription change adds to the revocation.
         Phase::Unrevoked if inputs.reports(setting, member.pending) => {
             if inputs.subscription_changed {
-                trail.mark(Label::UnrevokedStrip);
-                strip(setting, rules, member, inputs, trail)
+                labels.mark(Label::UnrevokedStrip);
+                strip(setting, rules, member, inputs, labels)
             } else {
                 let newer = !member.assigned.within(inputs.target) || member.pending.meets(inputs.target);
-                trail.mark(if newer { Label::UnrevokedWaitsNewer } else { Label::UnrevokedWaits });
+                labels.mark(if newer { Label::UnrevokedWaitsNewer } else { Label::UnrevokedWaits });
                 *member
             }
         }
         // The client has released the pending partitions, so they are free and the member can move on.
         Phase::Unrevoked => {
-            trail.mark(Label::UnrevokedNext);
+            labels.mark(Label::UnrevokedNext);
             // This epoch applies only if another revocation follows at once. Raising it fences commits for the
             // partitions just released. Since 4.2 it is kept (KAFKA-19974), so those commits still pass the commit
             // check.
@@ -144,12 +144,12 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
                 UnrevokedExit::EpochBumped => member.epoch + 1,
                 UnrevokedExit::EpochKept => member.epoch,
             };
-            next(setting, rules, member, epoch, inputs, trail)
+            next(setting, rules, member, epoch, inputs, labels)
         }
         // Other members may have released the missing partitions since the last heartbeat.
         Phase::Unreleased => {
-            trail.mark(Label::UnreleasedNext);
-            next(setting, rules, member, member.epoch, inputs, trail)
+            labels.mark(Label::UnreleasedNext);
+            next(setting, rules, member, member.epoch, inputs, labels)
         }
     }
 }
@@ -162,7 +162,7 @@ fn next(
     member: &Member,
     epoch: i8,
     inputs: &Inputs,
-    trail: &mut Trail,
+    labels: &mut Labels,
 ) -> Member {
     let keep = member.assigned & inputs.target;
     let revoke = member.assigned.minus(inputs.target);
@@ -176,7 +176,7 @@ fn next(
     // Mutant: `RevokesAtOnce` frees them without waiting for the client.
     let asked_back = inputs.reports(setting, revoke) && !setting.bugs.has(Mutant::RevokesAtOnce);
     if !revoke.is_empty() && asked_back {
-        trail.mark(Label::NextRevokes);
+        labels.mark(Label::NextRevokes);
         after.phase = Phase::Unrevoked;
         after.assigned = keep;
         after.pending = revoke;
@@ -192,16 +192,16 @@ fn next(
         }
     } else {
         if !revoke.is_empty() {
-            trail.mark(Label::NextRevokedAlready);
+            labels.mark(Label::NextRevokedAlready);
         }
         if !available.is_empty() {
-            trail.mark(Label::NextGrants);
+            labels.mark(Label::NextGrants);
         }
         if available.meets(member.pending) {
-            trail.mark(Label::NextRegrants);
+            labels.mark(Label::NextRegrants);
         }
         if !blocked.is_empty() {
-            trail.mark(Label::NextBlocked);
+            labels.mark(Label::NextBlocked);
         }
         // Nothing is left to revoke, so the member advances. It is UNRELEASED while it waits for part of its target.
         after.assigned = keep | available;
@@ -241,11 +241,11 @@ fn next(
 
 /// Revokes the partitions of unsubscribed topics, and keeps the member epoch (STRIP in
 /// `docs/protocols/fencing.md` 2.5).
-fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
+fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, labels: &mut Labels) -> Member {
     assert!(member.phase != Phase::Unreleased, "an UNRELEASED member gets a whole new assignment");
     let moved = member.assigned.minus(inputs.subscribed);
     if moved.is_empty() {
-        trail.mark(Label::StripNothing);
+        labels.mark(Label::StripNothing);
         return *member;
     }
     let mut after = *member;
@@ -253,11 +253,11 @@ fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     let pending = member.pending | moved;
     // If the client may still own any of them, it must confirm their release. Otherwise they are free at once.
     if inputs.reports(setting, pending) {
-        trail.mark(Label::StripRevokes);
+        labels.mark(Label::StripRevokes);
         after.phase = Phase::Unrevoked;
         after.pending = pending;
     } else {
-        trail.mark(Label::StripDrops);
+        labels.mark(Label::StripDrops);
     }
     // Since 4.3, this step also sets the previous epoch (PR 21325). 4.2 leaves it unchanged.
     // Mutant: `NotStrippedPrevious` behaves like 4.2.
@@ -268,8 +268,8 @@ fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     after
 }
 
-fn mark_change(before: &Member, after: &Member, trail: &mut Trail) {
-    trail.mark(match (before.phase, after.phase) {
+fn mark_change(before: &Member, after: &Member, labels: &mut Labels) {
+    labels.mark(match (before.phase, after.phase) {
         (Phase::Stable, Phase::Stable) => Label::StableToStable,
         (Phase::Stable, Phase::Unrevoked) => Label::StableToUnrevoked,
         (Phase::Stable, Phase::Unreleased) => Label::StableToUnreleased,

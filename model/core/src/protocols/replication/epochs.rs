@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::labels::{Label, Trail};
+use super::labels::{Label, Labels};
 use super::log::{Epoch, MAX_EPOCHS, Offset, UNDEFINED};
 
 /// The result of an epoch lookup: the largest cached epoch at or below the requested one, and its end offset.
@@ -70,19 +70,19 @@ impl Epochs {
     }
 
     /// Records that `epoch` starts at `start`, and removes conflicting entries (`LeaderEpochFileCache#assign`).
-    pub fn assign(&mut self, epoch: Epoch, start: Offset, trail: &mut Trail) {
+    pub fn assign(&mut self, epoch: Epoch, start: Offset, labels: &mut Labels) {
         if epoch < 0 || start < 0 {
             return;
         }
         match self.iter().next_back() {
-            None => trail.mark(Label::AssignFirst),
+            None => labels.mark(Label::AssignFirst),
             Some((latest, from)) if latest == epoch && start >= from => {
-                trail.mark(Label::AssignKnown);
+                labels.mark(Label::AssignKnown);
                 return;
             }
-            Some((latest, from)) if epoch > latest && start > from => trail.mark(Label::AssignNext),
-            Some((latest, from)) if epoch > latest && start == from => trail.mark(Label::AssignOverEmpty),
-            Some(_) => trail.mark(Label::AssignConflict),
+            Some((latest, from)) if epoch > latest && start > from => labels.mark(Label::AssignNext),
+            Some((latest, from)) if epoch > latest && start == from => labels.mark(Label::AssignOverEmpty),
+            Some(_) => labels.mark(Label::AssignConflict),
         }
         // Epochs and start offsets must both increase. The entries that would break this form a suffix of the cache.
         for (known, from) in (0..).zip(&mut self.0) {
@@ -136,13 +136,13 @@ impl Epochs {
     /// result   (e0, 0)  (e1, 2)  (e1, 2)  (e3, 5)  undefined
     /// ```
     #[must_use]
-    pub fn end_of(&self, epoch: Epoch, end: Offset, trail: &mut Trail) -> EpochEnd {
+    pub fn end_of(&self, epoch: Epoch, end: Offset, labels: &mut Labels) -> EpochEnd {
         if epoch == UNDEFINED {
             return EpochEnd::UNDEFINED;
         }
         // The latest epoch has no successor, so it extends to the end of the log.
         if epoch == self.latest() {
-            trail.mark(Label::EndLatest);
+            labels.mark(Label::EndLatest);
             return EpochEnd { epoch, end };
         }
         let floor = self.iter().rev().find(|(known, _)| *known <= epoch);
@@ -150,17 +150,17 @@ impl Epochs {
         match (floor, higher) {
             (_, None) => {
                 // The epoch is newer than this log. Returning the log end would claim that the log covers that epoch.
-                trail.mark(Label::EndFuture);
+                labels.mark(Label::EndFuture);
                 EpochEnd::UNDEFINED
             }
             (None, Some((_, start))) => {
                 // The epoch is older than every entry, so it ended no later than the start of the first one.
-                trail.mark(Label::EndOlder);
+                labels.mark(Label::EndOlder);
                 EpochEnd { epoch, end: start }
             }
             (Some((floor, _)), Some((_, start))) => {
                 // An epoch ends where the next one starts. Returning `floor` shows if the requested epoch is missing.
-                trail.mark(if floor == epoch { Label::EndExact } else { Label::EndFloor });
+                labels.mark(if floor == epoch { Label::EndExact } else { Label::EndFloor });
                 EpochEnd { epoch: floor, end: start }
             }
         }

@@ -1,6 +1,6 @@
 //! Coverage labels, one for each case of the decision tables in `docs/protocols/replication.md`.
 //!
-//! A handler records its labels on a [`Trail`]. `check` reports every label that no configuration reaches, so cases
+//! A handler records its labels in its [`Labels`]. `check` reports every label that no configuration reaches, so cases
 //! that cannot occur in the model have no label:
 //!
 //! - `AlterPartition` requests that only a faulty leader or a second controller could cause (checks 2, 3, 5 and 7 of
@@ -548,4 +548,4 @@ pub(crate) fn description(label: Label) -> &'static str {
 }
 
 /// The labels that one step has reached.
-pub type Trail = LabelSet<Label>;
+pub type Labels = LabelSet<Label>;

@@ -8,7 +8,7 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::{Batch, Kind, NONE};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::log::{Log, is_listed};
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::{Scanned, write_time};
@@ -152,7 +152,7 @@ fn summary(log: &Log) -> String {
 fn wrong_response(protocol: &Compaction, broker: &Broker, action: &ActionOf<Compaction>) -> Option<Harm> {
     let Action::Deliver(fetch) = action else { return None };
     let Msg::Fetch { from } = fetch.msg else { return None };
-    let response = broker.serve_consumer(&protocol.setting, from, &mut Trail::default());
+    let response = broker.serve_consumer(&protocol.setting, from, &mut Labels::default());
     let (offset, label, problem) = match wrong_fetch(protocol, broker, from, response)? {
         WrongFetch::Returned(offset) => (offset, "returned", "returns a record that the consumer must not receive, at"),
         WrongFetch::Skipped(offset) => (offset, "skipped", "skips the record at"),
@@ -279,7 +279,7 @@ Some(Harm::new(text).compare(CONSUMER, value, "stays stale").mark(LOGS[0], tombs
 }
 
 fn forgotten_producer(protocol: &Compaction, row: &str, broker: &Broker, sequence: bool) -> Option<Harm> {
-    let replayed = broker.log.replayed(&protocol.setting.rules, &mut Trail::default());
+    let replayed = broker.log.replayed(&protocol.setting.rules, &mut Labels::default());
     (1..).zip(broker.log.producers.iter().zip(replayed)).filter(|(_, (live, _))| live.exists).find_map(
         |(id, (live, replayed))| {
             let lost = if sequence {

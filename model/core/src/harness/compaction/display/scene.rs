@@ -10,7 +10,7 @@ use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
 use crate::protocols::compaction::bounds::Bounds;
 use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::labels::{Label, Trail};
+use crate::protocols::compaction::labels::{Label, Labels};
 use crate::protocols::compaction::log::Log;
 use crate::protocols::compaction::log_selection::{self, Share};
 use crate::protocols::compaction::message::{Msg, Timer};
@@ -69,7 +69,7 @@ pub(crate) fn lanes(protocol: &Compaction) -> Vec<String> {
 
 /// The producers that the broker knows, and the epochs that it would not recover from the log alone.
 fn producer_state(row: &mut Row, protocol: &Compaction, log: &Log) {
-    let replayed = log.replayed(&protocol.setting.rules, &mut Trail::default());
+    let replayed = log.replayed(&protocol.setting.rules, &mut Labels::default());
     let (mut known, mut lost) = (Vec::new(), Vec::new());
     for (id, (live, again)) in (1..).zip(log.producers.iter().zip(&replayed)).filter(|(_, (live, _))| live.exists) {
         let (who, epoch) = (producer(id), live.epoch);
@@ -187,7 +187,7 @@ fn log_choice(row: &mut Row, protocol: &Compaction, broker: &Broker) {
     if bounds.max_lag.is_none() && bounds.other == 0 && bounds.dirty_percent == 0 {
         return;
     }
-    let (from, bound) = round::bounds_of(setting, log, broker.clock, &mut Trail::default());
+    let (from, bound) = round::bounds_of(setting, log, broker.clock, &mut Labels::default());
     let percent = |share: Share| format!("{}%", (100 * share.dirty).checked_div(share.total).unwrap_or(0));
     row.fact("min.cleanable.dirty.ratio", format!("{}%", bounds.dirty_percent))
         .fact("dirty ratio", percent(Share::of(log, from, bound)))
@@ -231,7 +231,7 @@ fn events(
     let effect = protocol.effect(before, action);
     let round = effect.as_ref().and_then(|effect| effect.round).filter(Round::is_mapped);
     if let Some((effect, round)) = effect.as_ref().zip(round) {
-        offset_map(scene, old, &round, &effect.trail);
+        offset_map(scene, old, &round, &effect.labels);
     }
     if new.log.end < old.log.end && (new.log.end + 1..NONE).contains(&new.log.checkpoint) {
         scene.note(format!("the first dirty offset stays at {}, above the log's end", new.log.checkpoint));
@@ -255,7 +255,7 @@ fn events(
         }
     }
     let is_passed_over = |broker: &Broker| {
-        let (from, _) = round::bounds_of(&protocol.setting, &broker.log, broker.clock, &mut Trail::default());
+        let (from, _) = round::bounds_of(&protocol.setting, &broker.log, broker.clock, &mut Labels::default());
         let turn = log_selection::turn(&protocol.setting, broker);
         log_selection::is_overdue(&protocol.setting, &broker.log, from, broker.clock) && turn.other && !turn.this
     };
@@ -372,7 +372,7 @@ fn horizons(scene: &mut Scene, old: &Broker, new: &Broker, round: Option<Round>)
 }
 
 /// Adds the cleaner's offset map to the picture, with the committed records that it should contain but does not.
-fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, trail: &Trail) {
+fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, labels: &Labels) {
     let mapped = (0..UNKEYED).zip(round.map).filter(|(_, offset)| *offset != NONE);
     let mapped: Vec<_> = mapped.map(|(index, offset)| format!("{}: {offset}", key(index))).collect();
     scene.note(format!(
@@ -380,13 +380,13 @@ fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, trail: &Trail) 
         round.from,
         round.cleaned_to,
         mapped.join(", "),
-        if trail.has(Label::MapFull) || trail.has(Label::MapFullKnownKey) { ", and is full" } else { "" }
+        if labels.has(Label::MapFull) || labels.has(Label::MapFullKnownKey) { ", and is full" } else { "" }
     ));
     let committed = broker.log.batches.iter().filter(|batch| broker.truth.is_committed(broker.log.stable(), batch));
     for (offset, one) in committed.flat_map(Batch::keyed) {
         let latest = round.map[usize::from(one.key)];
         if (round.from..round.cleaned_to).contains(&offset) && (latest == NONE || latest < offset) {
-            let reason = if trail.has(Label::MapStaleEntry) {
+            let reason = if labels.has(Label::MapStaleEntry) {
                 ": the cleaner started after the ABORT marker, so it treats the record as aborted"
             } else {
                 ""

@@ -7,7 +7,7 @@ use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::ActorState;
 use crate::protocols::compaction::bounds::MAX_KEYS;
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::properties::{STEP_PROPERTIES, wrong_fetch};
 
@@ -54,7 +54,7 @@ impl Reads for Compaction {
     fn may_violate(&self, state: &ActorState, action: &ActionOf<Self>) -> bool {
         let (ActorState::Broker(broker), Action::Deliver(fetch)) = (state, action) else { return false };
         let Msg::Fetch { from } = fetch.msg else { return false };
-        let response = || broker.serve_consumer(&self.setting, from, &mut Trail::default());
+        let response = || broker.serve_consumer(&self.setting, from, &mut Labels::default());
         // The property `consumer-sees-deletion` can fail only when a fetch skips over a removed tombstone.
         (0..self.setting.bounds.keys).any(|key| broker.truth.deleted_at(&broker.log, key).is_some())
             || wrong_fetch(self, broker, from, response()).is_some()

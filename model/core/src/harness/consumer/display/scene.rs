@@ -73,7 +73,7 @@ fn add_events(scene: &mut Scene, protocol: &Consumer, walk: &Walk<Consumer>) {
     cluster_step(scene, action, &before.actors.cluster, cluster);
     let Some(Done::Consumer(effect)) = protocol.done(before, action) else { return };
     let position = client.position;
-    if effect.trail.has(Label::ValidationHolds) {
+    if effect.labels.has(Label::ValidationHolds) {
         let other = match action {
             Action::Deliver(Envelope { msg: Msg::EpochEndReply(_, _, sent, Ok((end, _))), .. })
                 if end.epoch != sent.epoch =>
@@ -89,12 +89,12 @@ fn add_events(scene: &mut Scene, protocol: &Consumer, walk: &Walk<Consumer>) {
         ));
     }
     client_changes(scene, action, &before.actors.client, client);
-    if effect.trail.has(Label::MetadataPassedOver)
+    if effect.labels.has(Label::MetadataPassedOver)
         && matches!(action, Action::Timeout(_, Timer::Metadata(heard)) if *heard == cluster.elected())
     {
         scene.note("the consumer rejects this metadata as outdated, although it is current".to_owned());
     }
-    if effect.trail.has(Label::FetchDropped) {
+    if effect.labels.has(Label::FetchDropped) {
         scene.note("the consumer discards this outdated response".to_owned());
     }
     if let Action::Deliver(envelope) = action

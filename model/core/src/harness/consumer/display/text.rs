@@ -184,10 +184,10 @@ pub fn step(
     after: &WorldState<Consumer>,
 ) -> String {
     let mut words = action(taken);
-    let (sends, said, trail): (Vec<Msg>, _, _) = match protocol.done(before, taken) {
+    let (sends, said, labels): (Vec<Msg>, _, _) = match protocol.done(before, taken) {
         Some(Done::Consumer(effect)) => {
             let _ = write!(words, "\n  consumer: {}", client(&after.actors.client));
-            (effect.sends.to_vec(), told(&effect), effect.trail)
+            (effect.sends.to_vec(), told(&effect), effect.labels)
         }
         Some(Done::Cluster(answered)) => {
             let id = match taken {
@@ -195,7 +195,7 @@ pub fn step(
                 Action::Deliver(envelope) | Action::Drop(envelope) => place(&envelope.msg),
             };
             let _ = write!(words, "\n  {}: {}", broker(id), replica(after.actors.cluster.broker(id)));
-            (answered.sends.to_vec(), Vec::new(), answered.trail)
+            (answered.sends.to_vec(), Vec::new(), answered.labels)
         }
         None => return words,
     };
@@ -207,7 +207,7 @@ pub fn step(
         let to = if is_request { broker(place(msg)) } else { "consumer".to_owned() };
         let _ = write!(words, "\n  to {to}: {}", message(msg));
     }
-    let rows: Vec<&str> = trail.iter().map(description).collect();
+    let rows: Vec<&str> = labels.iter().map(description).collect();
     if !rows.is_empty() {
         let _ = write!(words, "\n  {}", rows.join("; "));
     }

@@ -35,7 +35,7 @@ pub(super) fn of_response(
     old: &Broker,
     new: &Broker,
 ) {
-    let (who, has) = (broker(action.actor()), |label| effect.trail.has(label));
+    let (who, has) = (broker(action.actor()), |label| effect.labels.has(label));
     if has(Label::FutureReplaces) && new.epochs.latest() < old.epochs.latest() {
         scene.note(format!("{who}'s epoch cache loses epoch {}", old.epochs.latest()));
     }

@@ -10,7 +10,7 @@ use crate::protocols::replication::actors::Actors;
 use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::controller::{bit, members};
 use crate::protocols::replication::future_replica::Disk;
-use crate::protocols::replication::labels::{Label, Trail};
+use crate::protocols::replication::labels::{Label, Labels};
 use crate::protocols::replication::log::{Log, Offset, Record, UNDEFINED};
 use crate::protocols::replication::message::{Msg, Timer};
 use crate::protocols::replication::replica_state::Role;
@@ -164,11 +164,11 @@ fn events(
     if new.log.end < old.log.end {
         scene.note(format!("{who} truncates its log to offset {}", new.log.end));
     }
-    future_events(scene, &who, &effect.trail, old, new);
-    if effect.trail.has(Label::LeadAgainSkipped) {
+    future_events(scene, &who, &effect.labels, old, new);
+    if effect.labels.has(Label::LeadAgainSkipped) {
         scene.note(format!("{who} stays leader without having seen epoch {}", old.leader_epoch + 1));
     }
-    if effect.trail.has(Label::AlterRolledBack) {
+    if effect.labels.has(Label::AlterRolledBack) {
         scene.note(format!("{who} drops its proposal, and no longer waits for {}", set(old.pending & !old.isr)));
         let is_replicated = members(new.isr & !bit(id)).all(|member| new.remotes[usize::from(member)].end > new.high);
         let is_stalled = new.high < new.log.end
@@ -180,7 +180,7 @@ fn events(
             format!("{who} leaves its high watermark at {}, although the whole ISR is beyond it", new.high),
         );
     }
-    if effect.trail.has(Label::LeadWithPending) && new.pending == 0 {
+    if effect.labels.has(Label::LeadWithPending) && new.pending == 0 {
         let known = if new.partition_epoch == old.partition_epoch {
             ", although it already had this partition epoch"
         } else {
@@ -234,7 +234,7 @@ fn decision(scene: &mut Scene, sends: &[(u8, Msg)], before: &WorldState<Replicat
     }
 }
 
-fn future_events(scene: &mut Scene, who: &str, trail: &Trail, old: &Broker, new: &Broker) {
+fn future_events(scene: &mut Scene, who: &str, labels: &Labels, old: &Broker, new: &Broker) {
     let (future, end) = (&new.future, new.log.end);
     if end < old.log.end && future.disk == Disk::Here && future.log.end > end {
         let fate = if future.truncating {
@@ -245,5 +245,5 @@ fn future_events(scene: &mut Scene, who: &str, trail: &Trail, old: &Broker, new:
         scene.note(format!("{who}'s future replica {fate}"));
     }
     let text = format!("both logs end at offset {end}, so the future replica replaces {who}'s log");
-    scene.note_if(trail.has(Label::FutureReplaces), text);
+    scene.note_if(labels.has(Label::FutureReplaces), text);
 }

@@ -299,9 +299,9 @@ fn effects(protocol: &Replication, id: u8, done: Done, after: &WorldState<Replic
         Some(one) => write!(words, "\n  {}: {}", broker(id), replica(id, one, after.actors.count)),
         None => write!(words, "\n  controller: {}", image(&after.actors.controller.now)),
     };
-    let (sends, said, trail): (Vec<_>, _, _) = match done {
-        Done::Broker(effect) => (effect.sends.to_vec(), told(&effect), effect.trail),
-        Done::Controller(ruling) => (ruling.sends.to_vec(), Vec::new(), ruling.trail),
+    let (sends, said, labels): (Vec<_>, _, _) = match done {
+        Done::Broker(effect) => (effect.sends.to_vec(), told(&effect), effect.labels),
+        Done::Controller(ruling) => (ruling.sends.to_vec(), Vec::new(), ruling.labels),
     };
     for line in said {
         let _ = write!(words, "\n  {line}");
@@ -314,7 +314,7 @@ fn effects(protocol: &Replication, id: u8, done: Done, after: &WorldState<Replic
             as_sent(protocol, id, msg).unwrap_or_else(|| message(msg))
         );
     }
-    let rows: Vec<&str> = trail.iter().map(description).collect();
+    let rows: Vec<&str> = labels.iter().map(description).collect();
     if !rows.is_empty() {
         let _ = write!(words, "\n  {}", rows.join("; "));
     }

@@ -7,7 +7,7 @@ use super::{bit, write_time};
 use crate::protocols::compaction::Setting;
 use crate::protocols::compaction::batch::{Batch, Kind, UNKEYED};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::{Label, Trail};
+use crate::protocols::compaction::labels::{Label, Labels};
 use crate::protocols::compaction::log::{Log, is_listed};
 use crate::protocols::compaction::recopy::{Output, Pass};
 use crate::protocols::compaction::round::Round;
@@ -98,7 +98,7 @@ impl Broker {
 
 impl Pass<'_> {
     /// Judges the cleaned segment, and writes its ghost state. That takes effect only if the segment is swapped in.
-    pub(crate) fn observe_copy(&self, scanned: Scanned<'_>, output: &mut Output, trail: &mut Trail) {
+    pub(crate) fn observe_copy(&self, scanned: Scanned<'_>, output: &mut Output, labels: &mut Labels) {
         let (group, mut copies) = (output.base..output.end, output.batches.iter_mut().peekable());
         for batch in self.log.batches.iter().filter(|batch| group.contains(&batch.base)) {
             let copy = copies.next_if(|copy| copy.base == batch.base).filter(|copy| !copy.is_empty());
@@ -109,7 +109,7 @@ impl Pass<'_> {
                 output.wrong |= self.removals(batch, copy.as_deref());
             }
             if let Some(copy) = copy {
-                output.wrong |= self.kept(batch, copy, trail) | self.retention(&scanned, batch, copy);
+                output.wrong |= self.kept(batch, copy, labels) | self.retention(&scanned, batch, copy);
             } else if batch.is_control() {
                 let ended = &mut output.ended[usize::from(batch.producer() - 1)];
                 *ended = (*ended).max(batch.base + 1);
@@ -154,7 +154,7 @@ impl Pass<'_> {
     }
 
     /// Returns the violations of a batch that still has records: they are aborted, or their delete horizon is wrong.
-    fn kept(&self, batch: &Batch, copy: &Batch, trail: &mut Trail) -> u32 {
+    fn kept(&self, batch: &Batch, copy: &Batch, labels: &mut Labels) -> u32 {
         let mut wrong = 0;
         if batch.is_transactional_data() && self.truth.is_aborted(batch) && batch.base >= self.log.start {
             wrong |= bit::L3;
@@ -169,7 +169,7 @@ impl Pass<'_> {
             offset >= self.round.cleaned_to && self.truth.newest(self.log, record.key) == Some((offset, true))
         });
         if is_unmapped {
-            trail.mark(Label::CStampedAbove);
+            labels.mark(Label::CStampedAbove);
             wrong |= bit::S6;
         }
         wrong

@@ -9,7 +9,7 @@ use crate::engine::world::World;
 use crate::protocols::compaction::batch::{Batch, Kind, NONE, Record};
 use crate::protocols::compaction::bounds::{MAX_KEYS, MAX_PRODUCERS};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::monitor::write_time;
 use crate::protocols::compaction::{Compaction, log_selection, round};
 
@@ -29,7 +29,7 @@ fn will_copy(world: &Model, state: &State, test: impl Fn(&Broker, &Batch, u8) ->
             Some(round) => batch.base < round.bound.min(round.cleaned_to),
             None => {
                 log_selection::turn(setting, broker).this
-                    && batch.base < round::bounds_of(setting, &broker.log, now, &mut Trail::default()).1
+                    && batch.base < round::bounds_of(setting, &broker.log, now, &mut Labels::default()).1
             }
         })
     })
@@ -159,7 +159,7 @@ pub(super) fn copies_tombstone_above_superseded(world: &Model, state: &State) ->
 pub(super) fn may_crash_in_a_merge(world: &Model, state: &State) -> bool {
     let setting = &world.protocol.setting;
     let merges = |broker: &Broker| {
-        broker.rewritten(setting, &mut Trail::default()).is_some_and(|(output, _)| output.sources.len() > 1)
+        broker.rewritten(setting, &mut Labels::default()).is_some_and(|(output, _)| output.sources.len() > 1)
     };
     setting.bounds.crashes && state.actors.leaders().any(merges)
 }

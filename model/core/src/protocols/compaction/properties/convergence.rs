@@ -4,7 +4,7 @@ use super::State;
 use crate::engine::world::World;
 use crate::protocols::compaction::batch::{Batch, NONE};
 use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::{first_dirty, write_time};
 use crate::protocols::compaction::{Compaction, Setting, log_selection, round};
@@ -17,7 +17,7 @@ fn quiet(world: &World<Compaction>, state: &State) -> bool {
         let is_passive = id > 0 && !setting.bounds.follower_cleans;
         // The first leader does not fetch after it resigns.
         let has_resigned = id == 0 && broker.role == Role::Follower;
-        let is_eligible = || round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_some();
+        let is_eligible = || round::choose(setting, &broker.log, broker.clock, &mut Labels::default()).is_some();
         broker.round.is_none()
             && (has_resigned || log_selection::has_all_writes(&setting.bounds, id, broker))
             && (is_passive

@@ -7,7 +7,7 @@ use crate::engine::world::World;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::{Batch, Kind, NONE};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::log::is_listed;
 use crate::protocols::compaction::recopy::Pass;
 use crate::protocols::compaction::round::{MAP_SLOTS, Round};
@@ -130,7 +130,7 @@ pub(crate) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool
     if live.iter().all(|producer| !producer.exists) {
         return true;
     }
-    let replayed = broker.log.replayed(&world.protocol.setting.rules, &mut Trail::default());
+    let replayed = broker.log.replayed(&world.protocol.setting.rules, &mut Labels::default());
     (1..).zip(live.iter().zip(&replayed)).all(|(id, (live, replayed))| {
         !live.exists
             || skips_deleted && is_deleted(broker, id)
@@ -178,7 +178,7 @@ pub(super) fn idle_round_is_idle(Compaction { setting, .. }: &Compaction, broker
             replicated: NONE,
             pairs: &[],
         };
-        let mut output = pass.clean(&mut tracker, &mut Trail::default());
+        let mut output = pass.clean(&mut tracker, &mut Labels::default());
         let same = |old: &&Batch, new: &&Batch| {
             let stamped = old.horizon == 0 && (old.is_control() || old.has_tombstone());
             old.has_same_identity(new) && old.has_same_records(new) && (stamped || old.horizon == new.horizon)

@@ -5,7 +5,7 @@ use crate::engine::world::{Action, ActionOf};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Actors;
 use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::labels::Labels;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::bit;
 
@@ -17,7 +17,7 @@ pub fn step_violations(protocol: &Compaction, before: &State, action: &ActionOf<
     let (Msg::Fetch { from }, 0) = (envelope.msg, envelope.dst) else { return 0 };
     let setting = &protocol.setting;
     let Actors { broker, reader, .. } = &before.actors;
-    let response = broker.serve_consumer(setting, from, &mut Trail::default());
+    let response = broker.serve_consumer(setting, from, &mut Labels::default());
     let mut violated = wrong_fetch(protocol, broker, from, response).map_or(0, |_| bit::S19);
     let Msg::Fetched { batch, next, end, time } = response else { return violated };
     // A response without a batch has nothing more up to the readable end, although the consumer's position stays.

@@ -16,11 +16,11 @@ impl Client {
     pub(crate) fn assign(&mut self, setting: &Setting, effect: &mut Effect) {
         let (offset, epoch, _) = self.committed;
         if offset == UNDEFINED {
-            effect.trail.mark(Label::NothingCommitted);
+            effect.labels.mark(Label::NothingCommitted);
             self.state = State::Initializing;
             return;
         }
-        effect.trail.mark(if epoch == UNDEFINED { Label::CommittedWithoutEpoch } else { Label::CommittedWithEpoch });
+        effect.labels.mark(if epoch == UNDEFINED { Label::CommittedWithoutEpoch } else { Label::CommittedWithEpoch });
         self.saw(setting, epoch);
         self.go_to(setting, offset, epoch, effect);
     }
@@ -30,7 +30,7 @@ impl Client {
     fn go_to(&mut self, setting: &Setting, offset: Offset, epoch: Epoch, effect: &mut Effect) {
         let epoch = if setting.rules.detection == Detection::None { UNDEFINED } else { epoch };
         self.topic = self.known.topic;
-        self.validate(setting, Position { offset, epoch, ..NO_POSITION }, &mut effect.trail);
+        self.validate(setting, Position { offset, epoch, ..NO_POSITION }, &mut effect.labels);
     }
 
     /// The position that the application has stored outside Kafka. Each commit replaces it.
@@ -51,9 +51,9 @@ impl Client {
             Target::Offset(offset) => (offset, UNDEFINED),
             Target::Pair(offset, epoch) => (offset, epoch),
             Target::Beginning | Target::End => {
-                effect.trail.mark(Label::SeeksEdge);
+                effect.labels.mark(Label::SeeksEdge);
                 let edge = if target == Target::Beginning { Spec::Earliest } else { Spec::Latest };
-                self.reset(edge, &mut effect.trail);
+                self.reset(edge, &mut effect.labels);
                 return;
             }
             Target::Divergence => (divergence.end, divergence.epoch),
@@ -79,12 +79,12 @@ impl Client {
             self.saw(setting, epoch);
             self.go_to(setting, offset, epoch, effect);
         }
-        effect.trail.mark(if self.position.epoch == UNDEFINED { Label::SeeksOffset } else { Label::SeeksPair });
+        effect.labels.mark(if self.position.epoch == UNDEFINED { Label::SeeksOffset } else { Label::SeeksPair });
         self.closest = target == Target::Nearest && self.state == State::AwaitValidation;
     }
 
     pub(crate) fn find(&mut self, setting: &Setting, effect: &mut Effect) {
-        effect.trail.mark(Label::LooksUp);
+        effect.labels.mark(Label::LooksUp);
         self.look_up(setting, self.position.offset, self.position.epoch, effect);
         self.thrown = None;
         self.idle = true;
@@ -114,12 +114,12 @@ impl Client {
         let (found, epoch, finished) = if at.end == UNDEFINED {
             (0, UNDEFINED, true)
         } else {
-            divergence(&self.history, sent.offset, at, &mut effect.trail)
+            divergence(&self.history, sent.offset, at, &mut effect.labels)
         };
         if !finished {
             return self.look_up(setting, found, epoch, effect);
         }
-        effect.trail.mark(Label::Found);
+        effect.labels.mark(Label::Found);
         self.idle = true;
         self.found = found;
         effect.found = Some(found);
@@ -131,7 +131,7 @@ impl Client {
             Commits::Pair => self.position.epoch,
             Commits::OffsetAlone => UNDEFINED,
         };
-        effect.trail.mark(Label::Commits);
+        effect.labels.mark(Label::Commits);
         self.committed = (self.position.offset, epoch, 0);
         if setting.rules.memory == EpochMemory::Kept {
             self.stored = self.history;
@@ -140,7 +140,7 @@ impl Client {
 
     /// Restarts the application with new connections, so responses to earlier requests are dropped.
     pub(crate) fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
-        effect.trail.mark(Label::Restarts);
+        effect.labels.mark(Label::Restarts);
         self.spend(Budget::Restarts);
         for connection in &mut self.connections {
             *connection += 1;

@@ -49,9 +49,9 @@ impl Client {
         let same_epoch = same_epoch && same_topic && (to_leader || setting.rules.late_fetch == LateFetch::ByOffset);
         let current = self.state == State::Fetching && self.position.offset == fetch.offset && same_epoch;
         match fetched {
-            Fetched::Records { .. } | Fetched::Preferred(_) if !current => effect.trail.mark(Label::FetchDropped),
+            Fetched::Records { .. } | Fetched::Preferred(_) if !current => effect.labels.mark(Label::FetchDropped),
             Fetched::Preferred(replica) => {
-                effect.trail.mark(Label::PrefersReplica);
+                effect.labels.mark(Label::PrefersReplica);
                 self.preferred = replica;
             }
             Fetched::Records { log, to, .. } => self.take(setting, log, to, effect),
@@ -67,12 +67,12 @@ impl Client {
                 // Kafka looks at the current preferred replica, whichever broker has responded. Without a valid
                 // position, it ignores the error and keeps the replica.
                 let has_replica = self.preferred != NOBODY;
-                match on_fetch_error(setting, current, has_replica, error, &mut effect.trail) {
+                match on_fetch_error(setting, current, has_replica, error, &mut effect.labels) {
                     _ if self.state != State::Fetching => {}
                     FetchError::AsksForMetadata | FetchError::LeavesReplica => self.preferred = NOBODY,
                     FetchError::FetchesAgain | FetchError::Drops => {}
                     FetchError::Resets(strategy) => {
-                        self.reset(strategy, &mut effect.trail);
+                        self.reset(strategy, &mut effect.labels);
                     }
                     FetchError::Throws => {
                         self.idle = true;
@@ -94,16 +94,16 @@ impl Client {
     fn take(&mut self, setting: &Setting, log: Log, to: Offset, effect: &mut Effect) {
         let from = self.position.offset;
         if from >= to {
-            effect.trail.mark(Label::NothingNew);
+            effect.labels.mark(Label::NothingNew);
             return;
         }
-        effect.trail.mark(Label::HandedOut);
+        effect.labels.mark(Label::HandedOut);
         for (offset, record) in log.iter().filter(|(offset, _)| (from..to).contains(offset)) {
             let aborted = record.kind() == Kind::Transactional
                 && setting.bounds.read_committed
                 && log.outcome(offset) == Some(Kind::Abort);
             if record.is_marker() || aborted {
-                effect.trail.mark(Label::PassedOver);
+                effect.labels.mark(Label::PassedOver);
             } else {
                 effect.records.push((offset, record));
             }

@@ -16,7 +16,7 @@ impl Client {
     pub(crate) fn rejects(&self, setting: &Setting, heard: Heard) -> bool {
         let mut effect = Effect::default();
         self.clone().hear(setting, heard, &mut effect);
-        effect.trail.has(Label::MetadataPassedOver)
+        effect.labels.has(Label::MetadataPassedOver)
     }
 
     /// Handles a metadata response (`docs/protocols/consumers.md` 2).
@@ -25,7 +25,7 @@ impl Client {
         // to the topic in the first metadata.
         let first = self.known.leader == NOBODY;
         let topic = if first { heard.topic } else { self.known.topic };
-        if !accepts_metadata(setting, (topic, self.last_seen), &heard, &mut effect.trail) {
+        if !accepts_metadata(setting, (topic, self.last_seen), &heard, &mut effect.labels) {
             return;
         }
         self.known = heard;
@@ -43,9 +43,9 @@ impl Client {
                 return;
             }
             if let Some(strategy) = setting.bounds.reset {
-                effect.trail.mark(Label::TopicLost);
+                effect.labels.mark(Label::TopicLost);
                 self.topic = heard.topic;
-                return self.reset(strategy, &mut effect.trail);
+                return self.reset(strategy, &mut effect.labels);
             }
             // The topic was recreated, so forget the position's leader: even the same broker and epoch now count as a
             // new leader.
@@ -65,7 +65,7 @@ impl Client {
     /// Makes `poll` throw because the topic was recreated. As after a truncation, the position stays and the exception
     /// recurs until the application seeks.
     pub(super) fn report_lost_topic(&mut self, effect: &mut Effect) {
-        effect.trail.mark(Label::TopicLost);
+        effect.labels.mark(Label::TopicLost);
         self.state = State::AwaitValidation;
         (self.waits, self.asking) = (true, NOBODY);
         self.throw(Thrown::Truncation(self.position.offset, self.position.epoch, EpochEnd::UNDEFINED), effect);
@@ -84,21 +84,21 @@ impl Client {
             State::Fetching | State::AwaitValidation => true,
         };
         if !has_position {
-            effect.trail.mark(Label::NoPositionToValidate);
+            effect.labels.mark(Label::NoPositionToValidate);
             return;
         }
         // The same broker in a new epoch counts as a new leader, because another broker may have led in between.
         if (self.position.leader, self.position.leader_epoch) == (leader, leader_epoch) {
-            effect.trail.mark(Label::SameLeader);
+            effect.labels.mark(Label::SameLeader);
             return;
         }
-        effect.trail.mark(Label::NewLeader);
+        effect.labels.mark(Label::NewLeader);
         // The old leader's choice of replica no longer applies, but `updatePositionLeaderNoValidation` leaves it.
         if !skips_validation(setting) {
             self.preferred = NOBODY;
         }
         // The new leader may lack records that the consumer has read.
-        self.validate(setting, self.position, &mut effect.trail);
+        self.validate(setting, self.position, &mut effect.labels);
     }
 }
 

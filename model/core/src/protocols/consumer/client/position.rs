@@ -5,7 +5,7 @@ use fencepost_fixtures::variants::{ConsumerRules, Detection, ResetEpoch, Undefin
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::protocols::consumer::Setting;
 use crate::protocols::consumer::decisions::{Reaction, epoch_at, on_validation_reply};
-use crate::protocols::consumer::labels::{Label, Trail};
+use crate::protocols::consumer::labels::{Label, Labels};
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Logs, NOBODY, Position, Refusal, Spec};
 use crate::protocols::consumer::mutant::Mutant;
@@ -21,7 +21,7 @@ pub(super) fn skips_validation(setting: &Setting) -> bool {
 impl Client {
     /// Sets the position with the current leader. It then awaits validation if that is possible, and otherwise is ready
     /// for fetching.
-    pub(crate) fn validate(&mut self, setting: &Setting, mut position: Position, trail: &mut Trail) {
+    pub(crate) fn validate(&mut self, setting: &Setting, mut position: Position, labels: &mut Labels) {
         if self.state == State::Initializing
             || self.state == State::AwaitReset
             || self.position.offset != position.offset
@@ -34,7 +34,7 @@ impl Client {
         let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || setting.bounds.old_brokers);
         let awaits = setting.rules.detection == Detection::Validation && known;
         self.state = if awaits && !skips_validation(setting) { State::AwaitValidation } else { State::Fetching };
-        trail.mark(match (self.state, position.epoch == UNDEFINED) {
+        labels.mark(match (self.state, position.epoch == UNDEFINED) {
             (State::AwaitValidation, _) => Label::Validates,
             (_, true) => Label::NoEpochToValidate,
             _ => Label::NotValidated,
@@ -43,8 +43,8 @@ impl Client {
         (self.waits, self.asking) = (false, NOBODY);
     }
 
-    pub(crate) fn reset(&mut self, strategy: Spec, trail: &mut Trail) {
-        trail.mark(Label::AwaitsReset);
+    pub(crate) fn reset(&mut self, strategy: Spec, labels: &mut Labels) {
+        labels.mark(Label::AwaitsReset);
         self.state = State::AwaitReset;
         self.strategy = strategy;
         self.position = NO_POSITION;
@@ -94,7 +94,7 @@ impl Client {
             asked == *sent && !self.has_lost_topic(setting)
         };
         if self.state != State::AwaitValidation && !setting.bugs.has(Mutant::ReplyAfterSeek) || !same {
-            effect.trail.mark(Label::ValidationDropped);
+            effect.labels.mark(Label::ValidationDropped);
             return self.back_off_after_late_error(answer.is_err());
         }
         self.asking = NOBODY;
@@ -118,7 +118,7 @@ impl Client {
             &self.history,
             self.closest,
             reply,
-            &mut effect.trail,
+            &mut effect.labels,
         ) {
             // The search has reached a record that the leader has, so the logs diverge right after it.
             Reaction::Fetches if asked != self.position => {
@@ -148,7 +148,7 @@ impl Client {
             }
             Reaction::Resets(strategy) => {
                 self.history = Epochs::default();
-                self.reset(strategy, &mut effect.trail);
+                self.reset(strategy, &mut effect.labels);
             }
             Reaction::Throws(parts) => {
                 let Position { mut offset, epoch, .. } = self.position;
@@ -172,15 +172,15 @@ impl Client {
         effect: &mut Effect,
     ) {
         if self.state != State::AwaitReset || self.strategy != spec {
-            effect.trail.mark(Label::ResetDropped);
+            effect.labels.mark(Label::ResetDropped);
             return self.back_off_after_late_error(answer.is_err());
         }
         self.asking = NOBODY;
         let Ok((offset, epoch)) = answer else {
-            effect.trail.mark(Label::ResetRefused);
+            effect.labels.mark(Label::ResetRefused);
             return;
         };
-        effect.trail.mark(Label::ResetDone);
+        effect.labels.mark(Label::ResetDone);
         self.waits = false;
         // Read the leader first. If the response has a newer epoch, the leader is unknown once that epoch counts as
         // seen.

@@ -7,7 +7,7 @@ use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase}
 use crate::protocols::fencing::Setting;
 use crate::protocols::fencing::bounds::MAX_SLOTS;
 use crate::protocols::fencing::fail_over::{MISSING, stores_assignment_epochs};
-use crate::protocols::fencing::labels::{Label, Trail};
+use crate::protocols::fencing::labels::{Label, Labels};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::reconciliation::reconcile;
@@ -19,10 +19,10 @@ impl Coordinator {
         setting: &Setting,
         rules: &FencingRules,
         request: &HeartbeatRequest,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<HeartbeatAnswer, KafkaError> {
         let before = *self;
-        let result = self.accept_heartbeat(setting, rules, request, trail);
+        let result = self.accept_heartbeat(setting, rules, request, labels);
         if result.is_err() {
             *self = before;
             // Mutant: `RefusalBumps` raises the group epoch, although a rejected request must change nothing.
@@ -38,13 +38,13 @@ impl Coordinator {
         setting: &Setting,
         rules: &FencingRules,
         request: &HeartbeatRequest,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<HeartbeatAnswer, KafkaError> {
         // A joining member cannot own partitions (`docs/protocols/fencing.md` 2.1).
         if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
             return Err(KafkaError::InvalidRequest);
         }
-        let slot = self.find_or_create(setting, rules, request, trail)?;
+        let slot = self.find_or_create(setting, rules, request, labels)?;
         let index = usize::from(slot);
         assert!(self.members[index].exists(), "an accepted heartbeat has a member");
         assert!(self.assignment_epoch <= self.group_epoch, "a target is computed for an epoch that the group has had");
@@ -56,7 +56,7 @@ impl Coordinator {
         let changed = topics != subscription;
         let stale = self.noted_version != self.script_version;
         if changed || stale {
-            trail.mark(match (changed, subscription) {
+            labels.mark(match (changed, subscription) {
                 (true, 0) => Label::BumpJoin,
                 (true, _) => Label::BumpSubscription,
                 (false, _) => Label::BumpMetadata,
@@ -70,9 +70,9 @@ impl Coordinator {
             // The interval counts from a timestamp in the target's record, which came with KIP-1263.
             let delays = rules.assignment_delay && rules.release >= Release::V4_3;
             if self.interval_runs && delays {
-                trail.mark(Label::TargetDelayed);
+                labels.mark(Label::TargetDelayed);
             } else {
-                trail.mark(Label::TargetComputed);
+                labels.mark(Label::TargetComputed);
                 for slot in 0..MAX_SLOTS {
                     let present = self.members[slot].exists();
                     self.target[slot] = if present { self.script[slot] } else { Partitions::NONE };
@@ -85,8 +85,8 @@ impl Coordinator {
         let before = self.members[index];
         let reconciled = before.phase == Phase::Stable && before.epoch == self.assignment_epoch;
         if reconciled && !changed {
-            trail.mark(Label::ReconcileSkipped);
-        } else if reconcile(self, setting, rules, slot, request.owned, changed, trail) {
+            labels.mark(Label::ReconcileSkipped);
+        } else if reconcile(self, setting, rules, slot, request.owned, changed, labels) {
             let member = &mut self.members[index];
             member.armed = if member.phase == Phase::Unrevoked { member.epoch } else { 0 };
             member.heard = false;
@@ -113,7 +113,7 @@ impl Coordinator {
             // With KIP-1251, the assignment epochs are part of the assignment.
             || stores_assignment_epochs(rules)
                 && member.assigned.iter().any(|p| member.since[usize::from(p)] != before.since[usize::from(p)]);
-        trail.mark(if carries { Label::AnswerWithAssignment } else { Label::AnswerWithout });
+        labels.mark(if carries { Label::AnswerWithAssignment } else { Label::AnswerWithout });
         Ok(HeartbeatAnswer { epoch: member.epoch, assigned: carries.then_some(member.assigned) })
     }
 
@@ -125,7 +125,7 @@ impl Coordinator {
 
         rules: &FencingRules,
         request: &HeartbeatRequest,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<u8, KafkaError> {
         let &HeartbeatRequest { slot, epoch, instance, .. } = request;
         if !self.group_exists() && epoch != 0 {
@@ -138,22 +138,22 @@ impl Coordinator {
         // A full group readmits a static member with a known instance id (KAFKA-20601).
         let known_instance = resident.is_some() && rules.full_group_takes_successor;
         if !known_instance && max_size > 0 && !exists && self.slots().count() >= usize::from(max_size) {
-            trail.mark(Label::GroupFull);
+            labels.mark(Label::GroupFull);
             return Err(KafkaError::GroupMaxSizeReached);
         }
         match (instance, epoch, resident) {
             (0, _, _) if !exists => {
                 if epoch != 0 {
-                    trail.mark(Label::MemberUnknown);
+                    labels.mark(Label::MemberUnknown);
                     return Err(KafkaError::UnknownMemberId);
                 }
-                trail.mark(Label::MemberCreated);
+                labels.mark(Label::MemberCreated);
                 self.create(slot, instance);
                 Ok(slot)
             }
-            (0, _, _) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
+            (0, _, _) => self.check_epoch(setting, rules, request, labels).map(|()| slot),
             (_, 0, None) => {
-                trail.mark(Label::StaticCreated);
+                labels.mark(Label::StaticCreated);
                 if !exists {
                     self.create(slot, instance);
                 }
@@ -164,27 +164,27 @@ impl Coordinator {
                 // The fixed variant lets a static member repeat its own join, like a dynamic member. Kafka returns
                 // `UNRELEASED_INSTANCE_ID` until the session expires.
                 if resident == slot && rules.static_rejoin == StaticRejoin::Accepted {
-                    return self.check_epoch(setting, rules, request, trail).map(|()| slot);
+                    return self.check_epoch(setting, rules, request, labels).map(|()| slot);
                 }
-                trail.mark(Label::StaticUnreleased);
+                labels.mark(Label::StaticUnreleased);
                 Err(KafkaError::UnreleasedInstanceId)
             }
             // A restarted static member takes over its partitions, which avoids a rebalance.
             (_, 0, Some(resident)) => {
-                trail.mark(Label::StaticReplaced);
+                labels.mark(Label::StaticReplaced);
                 self.replace(resident, slot);
                 Ok(slot)
             }
             (_, _, None) => {
-                trail.mark(Label::StaticUnknown);
+                labels.mark(Label::StaticUnknown);
                 Err(KafkaError::UnknownMemberId)
             }
             // A newer process has taken over the instance id.
             (_, _, Some(resident)) if resident != slot => {
-                trail.mark(Label::StaticFenced);
+                labels.mark(Label::StaticFenced);
                 Err(KafkaError::FencedInstanceId)
             }
-            (_, _, Some(_)) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
+            (_, _, Some(_)) => self.check_epoch(setting, rules, request, labels).map(|()| slot),
         }
     }
 
@@ -207,7 +207,7 @@ impl Coordinator {
         setting: &Setting,
         rules: &FencingRules,
         request: &HeartbeatRequest,
-        trail: &mut Trail,
+        labels: &mut Labels,
     ) -> Result<(), KafkaError> {
         let member = self.member(request.slot);
         assert!(member.exists(), "only a member has an epoch to compare");
@@ -217,17 +217,17 @@ impl Coordinator {
         let rejoins = rules.epoch_zero_rejoins && !setting.bugs.has(Mutant::RejoinFenced);
         // A client that was fenced or lost the response to its join knows no epoch, and must be able to return.
         if received == 0 && rejoins {
-            trail.mark(Label::EpochZero);
+            labels.mark(Label::EpochZero);
             return Ok(());
         }
         // The coordinator has no record of this epoch, so the client's assignment cannot be trusted.
         if received > member.epoch {
-            trail.mark(Label::EpochAbove);
+            labels.mark(Label::EpochAbove);
             // Mutant: `NewerHeartbeat` accepts the unknown epoch.
             return if setting.bugs.has(Mutant::NewerHeartbeat) { Ok(()) } else { fenced };
         }
         if received == member.epoch {
-            trail.mark(Label::EpochEqual);
+            labels.mark(Label::EpochEqual);
             return Ok(());
         }
         // Mutant: `OlderHeartbeat` accepts every older epoch, without the checks below.
@@ -241,16 +241,16 @@ impl Coordinator {
             None => Label::EpochPreviousSilent,
             Some(owned) if !owned.within(member.assigned) => Label::EpochPreviousForeign,
             Some(_) => {
-                trail.mark(Label::EpochPrevious);
+                labels.mark(Label::EpochPrevious);
                 return Ok(());
             }
         };
         // Before 4.2, epoch 0 is treated like any older epoch, so it passes if it is the previous epoch.
         if received == 0 && member.previous == 0 {
-            trail.mark(Label::EpochPrevious);
+            labels.mark(Label::EpochPrevious);
             return Ok(());
         }
-        trail.mark(refused);
+        labels.mark(refused);
         fenced
     }
 
@@ -272,8 +272,8 @@ impl Coordinator {
     }
 
     /// Ends the assignment interval, so that the next heartbeat can compute a new target (KIP-1263).
-    pub fn expire_interval(&mut self, trail: &mut Trail) {
-        trail.mark(Label::IntervalOver);
+    pub fn expire_interval(&mut self, labels: &mut Labels) {
+        labels.mark(Label::IntervalOver);
         self.interval_runs = false;
     }
 }

@@ -1,7 +1,7 @@
 //! The group coordinator's state (`docs/protocols/fencing.md` 1).
 //!
 //! Each handler takes a request, returns a response or an error, and records the coverage label of every branch that it
-//! takes in a `Trail`. An error leaves the state unchanged. Offsets are in [`super::commit`], and fail-overs in
+//! takes in its `Labels`. An error leaves the state unchanged. Offsets are in [`super::commit`], and fail-overs in
 //! [`super::fail_over`].
 
 use serde::{Deserialize, Serialize};
