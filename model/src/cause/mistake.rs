@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::story::Story;
+use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::shipped::Shipped;
@@ -56,7 +56,7 @@ const FIRST_VIOLATION: Heading = Heading::Shows("The first property fails");
 pub(crate) struct Fix {
     /// Names the design, as in "with --rule stamp=mapped".
     pub(crate) design: String,
-    pub(crate) story: Story,
+    pub(crate) timeline: Timeline,
     /// If the design differs by one change: its configuration, and what its last state shows.
     pub(crate) outcome: Option<(Arc<dyn Subject>, Facts)>,
 }
@@ -68,7 +68,7 @@ pub(crate) struct Told<'a> {
     pub(crate) path: &'a Indices,
     /// The id of the violated property.
     pub(crate) property: &'a str,
-    pub(crate) story: &'a Story,
+    pub(crate) timeline: &'a Timeline,
 }
 
 /// A rule or mutant of the design that a KIP rejected.
@@ -127,17 +127,17 @@ impl Fix {
     fn by_repair(registry: &Registry, told: Told<'_>, case: &Case, cause: &Cause) -> Option<Self> {
         let (repair, script) = (cause.repair()?, told.subject.script(told.path));
         let subject = registry.customize(&repaired(&case.question, [&repair])).ok()?.subject;
-        let (story, facts) = (subject.repeated(&script), subject.facts_after(&script));
+        let (timeline, facts) = (subject.repeated(&script), subject.facts_after(&script));
         let design = match (cause.kafka_bug(), &repair) {
             (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
             _ => repair.to_string(),
         };
-        Some(Self { design, story, outcome: Some((subject, facts)) })
+        Some(Self { design, timeline, outcome: Some((subject, facts)) })
     }
 
     fn by_fixed_variant(told: Told<'_>) -> Option<Self> {
-        let story = told.subject.fixed_story(told.path)?;
-        Some(Self { design: "in the fixed variant".to_owned(), story, outcome: None })
+        let timeline = told.subject.fixed_timeline(told.path)?;
+        Some(Self { design: "in the fixed variant".to_owned(), timeline, outcome: None })
     }
 }
 
@@ -159,13 +159,13 @@ type Explanation = (Heading, usize, String);
 
 impl<'a> Comparison<'a> {
     fn new(told: Told<'a>, case: Option<&'a Case>, cause: &Cause, fix: Option<&'a Fix>) -> Self {
-        let Told { story, property, .. } = told;
+        let Told { timeline, property, .. } = told;
         // The fixed variant can avoid these steps to a limit, but that does not make its difference a fix.
         let is_fixable = cause.limit().is_none() || cause.repair().is_some();
-        let fix = fix.filter(|fix| is_fixable && fix.story.verdict(property).is_none());
-        let first_difference = fix.and_then(|fix| story.fork(&fix.story, property));
-        let first_violation = story.frames.iter().flat_map(|frame| &frame.violations).next().map(|one| one.since);
-        let suspect = first_difference.or(first_violation).unwrap_or(story.steps());
+        let fix = fix.filter(|fix| is_fixable && fix.timeline.verdict(property).is_none());
+        let first_difference = fix.and_then(|fix| timeline.fork(&fix.timeline, property));
+        let first_violation = timeline.frames.iter().flat_map(|frame| &frame.violations).next().map(|one| one.since);
+        let suspect = first_difference.or(first_violation).unwrap_or(timeline.steps());
         Self { told, case, fix, diverges: first_difference.is_some(), suspect }
     }
 
@@ -175,18 +175,18 @@ impl<'a> Comparison<'a> {
 
     /// The suspect is the bug if the runs agree before it, and it makes the violating decision that the fix does not make.
     fn heading(&self) -> Heading {
-        let (Told { story, property, .. }, step) = (self.told, self.suspect);
+        let (Told { timeline, property, .. }, step) = (self.told, self.suspect);
         let Some(fix) = self.diverging_fix() else { return FIRST_VIOLATION };
-        let decides_otherwise = story.frames[step].scene.events != fix.story.frames[step].scene.events;
-        let violates = story.verdict(property).is_some_and(|violation| violation.since == step);
+        let decides_otherwise = timeline.frames[step].scene.events != fix.timeline.frames[step].scene.events;
+        let violates = timeline.verdict(property).is_some_and(|violation| violation.since == step);
         if decides_otherwise && violates { Heading::Bug } else { FIRST_DIFFERENCE }
     }
 
     /// What the runs themselves show at the suspect. It serves for a cause without an explanation of its own.
     fn observation(&self) -> String {
-        let (Told { story, property, .. }, step) = (self.told, self.suspect);
-        let contrast = self.diverging_fix().and_then(|fix| story.contrast(&fix.story, "With the fix", step));
-        let violation = story.violation(step, Some(property)).map(|violation| story.explain(step, violation));
+        let (Told { timeline, property, .. }, step) = (self.told, self.suspect);
+        let contrast = self.diverging_fix().and_then(|fix| timeline.contrast(&fix.timeline, "With the fix", step));
+        let violation = timeline.violation(step, Some(property)).map(|violation| timeline.explain(step, violation));
         contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
     }
 
@@ -197,14 +197,14 @@ impl<'a> Comparison<'a> {
             Cause::Permitted(_) => None,
             // The step is then the violation, and the runs have differed since an earlier one.
             Cause::Design(Repair::Rule { .. }) | Cause::Several | Cause::Unknown if self.diverges => None,
-            _ => self.told.story.instead(&self.fix?.story, step),
+            _ => self.told.timeline.instead(&self.fix?.timeline, step),
         }
     }
 
     /// The events of each frame. Those of the steps that a property only supposes are left out.
     fn events(&self) -> Vec<Vec<String>> {
         let mut events = self.case.map(Case::events).unwrap_or_default();
-        events.truncate(self.told.story.frames.len());
+        events.truncate(self.told.timeline.frames.len());
         events
     }
 
@@ -243,10 +243,10 @@ impl<'a> Comparison<'a> {
 
     /// The first difference can be a harmless step, so it is not called the mistake.
     fn of_unknown_mistake(&self, fix: &Fix, rejection: Option<Rejection>) -> Explanation {
-        let Told { story, property, .. } = self.told;
+        let Told { timeline, property, .. } = self.told;
         let flaw = rejection.map(|one| one.text + " ").unwrap_or_default();
         let why = format!("{flaw}The run first differs at step {} from the one {}.", self.suspect, fix.design);
-        let step = story.verdict(property).map_or(story.steps(), |violation| violation.since);
+        let step = timeline.verdict(property).map_or(timeline.steps(), |violation| violation.since);
         (Heading::Shows("The property fails"), step, why)
     }
 }

@@ -1,7 +1,7 @@
 //! A violation in short: its steps, its harm, and the explanation that `show` and the pages give.
 
 use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::story::Frame;
+use fencepost_core::engine::timeline::Frame;
 use fencepost_core::registry::{Registry, Subject};
 
 use crate::cause::{Diagnosis, Told};
@@ -23,16 +23,17 @@ pub(crate) struct Counterexample {
 impl Counterexample {
     pub(crate) fn of(subject: &dyn Subject, path: &Indices, id: &str) -> Self {
         let property = subject.properties()[subject.find_property(id).expect("the path violates a property")];
-        let story = subject.story(path).expect("the search found this path");
+        let timeline = subject.timeline(path).expect("the search found this path");
         let step = |frame: &Frame| {
             let effects: Vec<_> = frame.scene.events.iter().map(|event| event.text.as_str()).collect();
             (frame.action.lines().next().unwrap_or_default().to_owned(), effects.join("; "))
         };
-        let harm = story.verdict(id).filter(|one| one.harm.is_some()).map(|one| story.explain(story.steps(), one));
+        let harm =
+            timeline.verdict(id).filter(|one| one.harm.is_some()).map(|one| timeline.explain(timeline.steps(), one));
         Self {
             path: path.clone(),
             property: property.id,
-            steps: story.frames[1..].iter().map(step).collect(),
+            steps: timeline.frames[1..].iter().map(step).collect(),
             harm: harm.unwrap_or_else(|| format!("That breaks the promise \"{}\".", property.statement)),
             explanation: None,
         }
@@ -41,8 +42,10 @@ impl Counterexample {
     /// Repeats the steps with the cause's fix, to find the step at which the design errs.
     pub(crate) fn explain(&mut self, registry: &Registry, subject: &dyn Subject, cause: Option<&Diagnosis>) {
         let Self { path, property, harm, .. } = &*self;
-        let story = subject.story(path).filter(|story| story.has_pictures() && story.verdict(property).is_some());
-        let mistake = story.map(|story| mistake_in(registry, Told { subject, path, property, story: &story }, cause));
+        let timeline =
+            subject.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some());
+        let mistake =
+            timeline.map(|timeline| mistake_in(registry, Told { subject, path, property, timeline: &timeline }, cause));
         self.explanation = mistake
             .filter(|mistake| mistake.why != *harm)
             .map(|one| (one.heading(), format!("{} {}", one.why, one.instead.as_deref().unwrap_or_default())));

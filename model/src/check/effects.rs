@@ -9,7 +9,7 @@ use indexmap::IndexSet;
 use super::judge::Remark;
 use super::outcome::Run;
 use super::own::OwnCheck;
-use crate::story::Storyline;
+use crate::story::Story;
 
 /// The limit of the search for a rule's effect without `--state-limit`. It has no symbolic form.
 const MOST_STATES: u64 = 20_000_000;
@@ -55,7 +55,7 @@ impl OwnCheck {
 pub(super) fn idle_rule(
     key: &str,
     [with, without]: [&Custom; 2],
-    story: Option<&Storyline>,
+    story: Option<&Story>,
     limits: &Limits,
 ) -> Option<Remark> {
     let (subject, baseline) = (with.subject.as_ref(), without.subject.as_ref());

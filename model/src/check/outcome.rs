@@ -26,7 +26,7 @@ use super::story::{Telling, Variation};
 use super::verdict::{Report, Verdict};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::matrix::Row;
-use crate::story::Storyline;
+use crate::story::Story;
 
 /// What a check established about one configuration.
 pub(crate) struct Run {
@@ -118,7 +118,7 @@ impl Run {
     /// Names the causes of these properties' violations. The experiments would meet a failed assertion again.
     pub(super) fn name_causes(&mut self, properties: u64, registry: &Registry) {
         let start = Instant::now();
-        let lab = Storyline::lab(self.telling.as_ref().map(|telling| &telling.story), registry);
+        let lab = Story::lab(self.telling.as_ref().map(|telling| &telling.story), registry);
         let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
         self.causes = wanted
             .filter_map(|(_, id, path)| Some((id, lab.diagnose_path(self.subject.as_ref(), path, id)?)))

@@ -15,7 +15,7 @@ use super::judge::Remark;
 use super::outcome::Run;
 use super::scope::{Standing, has_only_faults_to_test, idleness};
 use crate::cause::{Case, Diagnosis, Lab, Length};
-use crate::story::{Storyline, is_given};
+use crate::story::{Story, is_given};
 
 #[derive(Clone)]
 pub(crate) struct OwnCheck {
@@ -33,7 +33,7 @@ pub(crate) struct OwnCheck {
     pub(crate) design: String,
     /// What its name stands for, if that is not obvious.
     pub(crate) note: Option<String>,
-    pub(crate) story: Option<Storyline>,
+    pub(crate) story: Option<Story>,
     /// For a file, its name and the flags, as another command takes them. Otherwise empty.
     pub(crate) arguments: String,
 }
@@ -122,9 +122,9 @@ impl OwnCheck {
         registry: &Registry,
         limits: &Limits,
     ) -> Vec<Remark> {
-        let lab = Storyline::lab(self.story.as_ref(), registry);
+        let lab = Story::lab(self.story.as_ref(), registry);
         // A stored file can name what the experiments find on a bug's own example.
-        let experiments = Lab { uses_record: false, ..Storyline::lab(self.story.as_ref(), registry) };
+        let experiments = Lab { uses_record: false, ..Story::lab(self.story.as_ref(), registry) };
         let objection = |(property, id, path)| {
             let (names, first) = (self.expected.causes.get(&property)?, lab.case_at(run.subject.as_ref(), path, id));
             let is_expected = |one: &Diagnosis, violation: &Case| is_among(names, &one.cause, violation);

@@ -15,14 +15,14 @@ use super::own::Expected;
 use super::plan::Job;
 use super::schedule::{Item, Results, collect};
 use crate::cause::{Diagnosis, harm_rank};
-use crate::story::{Impossible, Storyline, Timing, Told};
+use crate::story::{Impossible, Story, Timing, Told};
 
 /// The limit of each search that follows a pass.
 const VARIATION_STATES: u64 = 20_000;
 
 /// What a story's check adds to its verdicts.
 pub(crate) struct Telling {
-    pub(crate) story: Storyline,
+    pub(crate) story: Story,
     pub(crate) impossible: Option<Impossible>,
     /// The limit of the model that kept the story from being told to its end.
     pub(crate) limit: Option<Impossible>,
@@ -167,7 +167,7 @@ impl Telling {
     fn variation(
         &self,
         registry: &Registry,
-        (story, subject): (&Storyline, &dyn Subject),
+        (story, subject): (&Story, &dyn Subject),
         words: &Words<'_>,
         limits: &Limits,
     ) -> Variation {
@@ -178,7 +178,7 @@ impl Telling {
         let violated: Vec<_> = new.iter().map(|index| subject.property_name(properties[*index].id)).collect();
         // The experiments that name a cause would meet a failed assertion again.
         let first = new.first().filter(|_| played.counted.cut != Some(Cut::Panicked));
-        let lab = Storyline::lab(Some(story), registry);
+        let lab = Story::lab(Some(story), registry);
         let cause = first.and_then(|at| lab.diagnose_path(subject, &played.violations[at].path, properties[*at].id));
         let (Words { name, flag, with, passes }, states) = (words, limits.states.unwrap_or_default());
         let escapes = self.impossible.as_ref().filter(|one| played.calm.starts.len() >= one.step);

@@ -230,7 +230,7 @@ fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
 
 fn print_violations(subject: &dyn Subject, path: &Indices) -> Result<(), CliError> {
     let at_end = subject.violated(path).map_err(RenderError::Path)?;
-    let earlier = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
+    let earlier = subject.timeline(path).as_ref().map(first_violations).unwrap_or_default();
     for claim in subject.properties() {
         let Some(steps) = earlier.get(claim.id).copied().or_else(|| at_end.contains(&claim).then(|| path.steps()))
         else {

@@ -27,7 +27,7 @@ use crate::request::question_files::is_question;
 use crate::request::scenario::Scenario;
 use crate::request::selection::{Search, modelled, without_stored_results};
 use crate::route::{Proposal, bugs_named};
-use crate::story::Storyline;
+use crate::story::Story;
 use crate::terminal::{print, warn};
 
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
@@ -204,7 +204,7 @@ impl<'a> Questions<'a> {
         added.map_err(|error| CliError::Invalid(format!("{}: {error}", report.display())))
     }
 
-    fn play(&mut self, check: &OwnCheck, story: &Storyline) -> Result<(), CliError> {
+    fn play(&mut self, check: &OwnCheck, story: &Story) -> Result<(), CliError> {
         let told = Scenario::of_story(check, story, None, &Search::within(self.limits.clone()));
         let scenario = match told {
             Err(undecided @ CliError::Undecided { .. }) => {

@@ -33,7 +33,7 @@ use crate::request::scenario::{Request, Scenario};
 use crate::request::selection::{self, Search, Selection};
 use crate::request::{advice, cell};
 use crate::route::{Column, NamedBug, Proposal, Violation, mistake_in, why_untraced};
-use crate::story::{Storyline, stories_of};
+use crate::story::{Story, stories_of};
 use crate::terminal::{print, warn};
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
@@ -266,9 +266,10 @@ impl Arguments {
             }
             Format::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
             Format::Svg => {
-                let story = subject.story(path).ok_or(NO_PICTURES)?;
-                let is_past = property.and_then(|id| story.verdict(id)).is_some_and(|one| one.since < story.steps());
-                if is_past { story.with_lasting_violations() } else { story }.svg(property)
+                let timeline = subject.timeline(path).ok_or(NO_PICTURES)?;
+                let is_past =
+                    property.and_then(|id| timeline.verdict(id)).is_some_and(|one| one.since < timeline.steps());
+                if is_past { timeline.with_lasting_violations() } else { timeline }.svg(property)
             }
             Format::Html => {
                 let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
@@ -293,7 +294,7 @@ impl Arguments {
     fn show_scenario(&self, chosen: &Scenario, registry: &Registry) -> Result<u8, CliError> {
         let Scenario { subject, path, property, title, headings, notes, problem, problem_code, .. } = chosen;
         let (subject, property) = (subject.as_ref(), *property);
-        let story = subject.story(path).ok_or(NO_PICTURES)?;
+        let timeline = subject.timeline(path).ok_or(NO_PICTURES)?;
         // A trace of the first steps could be taken for the whole, unless they violate a property.
         let is_trace = self.format == Format::Yaml;
         let refusal =
@@ -304,7 +305,7 @@ impl Arguments {
         }
         print(match self.format {
             Format::Text => {
-                let lab = Storyline::lab(chosen.story.as_ref(), registry);
+                let lab = Story::lab(chosen.story.as_ref(), registry);
                 let mistake = property.and_then(|property| mistake(&lab, subject, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
                 // In a story, and in the steps that the user has typed, the length is that of the told run.
@@ -322,7 +323,7 @@ impl Arguments {
                 saved.notes.iter().for_each(|note| warn(note));
                 saved.yaml
             }
-            Format::Svg => story.with_lasting_violations().svg(property),
+            Format::Svg => timeline.with_lasting_violations().svg(property),
             Format::Html => page(chosen, registry)?,
         })?;
         Ok(problem.as_deref().inspect(|problem| warn(problem)).filter(|_| !is_trace).map_or(0, |_| *problem_code))
@@ -353,9 +354,10 @@ fn page(chosen: &Scenario, registry: &Registry) -> Result<String, CliError> {
 
 /// Where the design errs on a path that violates `property`, as the path's page says it.
 fn mistake(lab: &Lab<'_>, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Mistake> {
-    let story = subject.story(path).filter(|story| story.has_pictures() && story.verdict(property).is_some())?;
+    let timeline =
+        subject.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some())?;
     let cause = lab.diagnose_path(subject, path, property);
-    Some(mistake_in(lab.registry, Told { subject, path, property, story: &story }, cause.as_ref()))
+    Some(mistake_in(lab.registry, Told { subject, path, property, timeline: &timeline }, cause.as_ref()))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use fencepost_core::engine::program;
-use fencepost_core::engine::story;
+use fencepost_core::engine::timeline;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::OWN_MODEL;
 use fencepost_core::registry::custom::Question;
@@ -130,7 +130,7 @@ impl<'a> Pages<'a> {
 
     /// Returns `None` if the path does not fit its model.
     pub(crate) fn plain(&self, run: &PlainRun) -> Option<String> {
-        let sheet = Serde(run.subject.story(&run.path)?.sheet("", None, &|_| false));
+        let sheet = Serde(run.subject.timeline(&run.path)?.sheet("", None, &|_| false));
         let command = format!("{}{}", scenario::command(run.subject.as_ref()), run.path);
         Some(self.render("scenario.html", context! { entry => Serde(run), sheet, command }))
     }
@@ -140,9 +140,9 @@ impl<'a> Pages<'a> {
         let shortest = if entry.has_story() { entry.shortest()? } else { shown.clone() };
         let Violation { subject, path, property } = shown;
         let unfit = || RenderError::Trace(format!("the path of {} no longer fits the model", entry.name));
-        let story = subject.story(&path).ok_or_else(unfit)?;
-        let verdict = story.verdict(property).ok_or_else(unfit)?;
-        let told = Told { subject: subject.as_ref(), path: &path, property, story: &story };
+        let timeline = subject.timeline(&path).ok_or_else(unfit)?;
+        let verdict = timeline.verdict(property).ok_or_else(unfit)?;
+        let told = Told { subject: subject.as_ref(), path: &path, property, timeline: &timeline };
         let stored = || Lab::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
         let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
         let mut mistake = mistake_in(self.1, told, cause.as_ref());
@@ -150,20 +150,23 @@ impl<'a> Pages<'a> {
         if let Some((other, words)) = &entry.compared {
             let (script, lead) = (subject.script(&path), words.other.replacen('w', "W", 1));
             let (repeated, outcome) = (other.repeated(&script), Some((Arc::clone(other), other.facts_after(&script))));
-            mistake.step = story.fork(&repeated, property).ok_or_else(unfit)?;
-            (mistake.why, mistake.instead) = (story.contrast(&repeated, &lead, mistake.step).unwrap_or_default(), None);
-            mistake.fix = Some(Fix { design: words.other.to_owned(), story: repeated, outcome });
+            mistake.step = timeline.fork(&repeated, property).ok_or_else(unfit)?;
+            (mistake.why, mistake.instead) =
+                (timeline.contrast(&repeated, &lead, mistake.step).unwrap_or_default(), None);
+            mistake.fix = Some(Fix { design: words.other.to_owned(), timeline: repeated, outcome });
             (heading, sides) = (format!("The two designs part at step {}.", mistake.step), *words);
         }
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,
             harms => vec![context! { step => verdict.since, name => verdict.name }],
-            sheet => Serde(story.sheet(property, fix.map(|fix| &fix.story), &|step| step == mistake.step)),
+            sheet => Serde(timeline.sheet(property, fix.map(|fix| &fix.timeline), &|step| step == mistake.step)),
         }];
         runs.extend(fix.map(|fix| {
-            let (sheet, harms) =
-                (fix.story.sheet(property, Some(&story), &|_| true), self.left(told, fix, sides, cause.is_some()));
+            let (sheet, harms) = (
+                fix.timeline.sheet(property, Some(&timeline), &|_| true),
+                self.left(told, fix, sides, cause.is_some()),
+            );
             context! { is_fixed => true, harms, sheet => Serde(sheet) }
         }));
         let fixed = fix.map(|fix| {
@@ -174,7 +177,7 @@ impl<'a> Pages<'a> {
                 Some(Standing::Conditional(when) | Standing::NotChecked(when)) => Some(when),
                 _ => None,
             };
-            context! { design => &fix.design, violates => fix.story.verdict(property).is_some(), unchecked }
+            context! { design => &fix.design, violates => fix.timeline.verdict(property).is_some(), unchecked }
         });
         let finding = entry.finding.map(|finding| {
             context! { name => finding.name, reproductions => reproductions(finding), notes => Serde(finding), page => manual::link(finding) }
@@ -196,7 +199,7 @@ impl<'a> Pages<'a> {
             stories => entry.kafka_bug.map(stories_of).unwrap_or_default(),
             results => entry.is_chosen().then(|| scenario::results(subject.as_ref(), &path)),
             untraced => why_untraced(&entry.name),
-            harm => context! { step => verdict.since, statement => verdict.statement, text => story.explain(verdict.since, verdict) },
+            harm => context! { step => verdict.since, statement => verdict.statement, text => timeline.explain(verdict.since, verdict) },
         };
         Ok(self.render("counterexample.html", context))
     }
@@ -218,7 +221,8 @@ impl<'a> Pages<'a> {
                 &told.subject.script(told.path),
             )?))
         };
-        let mut all: Vec<_> = first_violations(&fix.story).into_keys().filter_map(|id| fix.story.verdict(id)).collect();
+        let mut all: Vec<_> =
+            first_violations(&fix.timeline).into_keys().filter_map(|id| fix.timeline.verdict(id)).collect();
         all.sort_by_key(|one| one.since);
         let explained = all.into_iter().map(|one| {
             let why = why_left(one, told, sides, names_causes.then(|| cause_of(one.id)).flatten());
@@ -230,9 +234,9 @@ impl<'a> Pages<'a> {
 }
 
 /// Why the second run of a page has this violation. `told` is the first run.
-fn why_left(violation: &story::Violation, told: Told<'_>, sides: Sides, cause: Option<Diagnosis>) -> String {
+fn why_left(violation: &timeline::Violation, told: Told<'_>, sides: Sides, cause: Option<Diagnosis>) -> String {
     let (name, Sides { own, other }) = (violation.name, sides);
-    let relation = match told.story.verdict(violation.id) {
+    let relation = match told.timeline.verdict(violation.id) {
         _ if violation.id == told.property => format!("These steps violate {name} {other} too."),
         Some(first) => format!("{name} is another property, which also fails {own}, at step {}.", first.since),
         None => format!("{name} is another property, which these steps do not violate {own}."),

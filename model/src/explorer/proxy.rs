@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::story::Story;
+use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::registry::{Property, Subject};
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
@@ -87,7 +87,7 @@ impl View {
 
     /// Lists the known counterexamples, the most harmful first. The other properties follow once a search has decided them.
     pub(super) fn status(&self, found: &Found) -> Value {
-        let opened = self.subject.story(&self.path).as_ref().map(first_violations).unwrap_or_default();
+        let opened = self.subject.timeline(&self.path).as_ref().map(first_violations).unwrap_or_default();
         let (mut violated, mut others) = (Vec::new(), Vec::new());
         for (index, property) in self.subject.properties().iter().enumerate() {
             let own = opened.get(property.id).map(|step| Indices(self.path.0[..=*step].to_vec()));
@@ -120,8 +120,8 @@ impl View {
     /// property's counterexample path equals that state's path.
     fn state(&self, path: &Indices, state: &mut Value) {
         // The harm of some violations, such as a late commit that arrives, makes the property true again.
-        let story = self.subject.story(path).map(Story::with_lasting_violations);
-        let violations = story.iter().flat_map(|story| &story.frames[story.steps()].violations);
+        let timeline = self.subject.timeline(path).map(Timeline::with_lasting_violations);
+        let violations = timeline.iter().flat_map(|timeline| &timeline.frames[timeline.steps()].violations);
         let mut violated = self.subject.violated(path).unwrap_or_default();
         violated.extend(
             violations.filter_map(|one| self.subject.properties().into_iter().find(|known| known.id == one.id)),
@@ -139,8 +139,8 @@ impl View {
         };
         state["properties"] = properties.iter().map(entry).collect();
         // The child process that drew this state knows neither the selected property nor earlier violations.
-        if let Some(story) = story.filter(|story| story.has_pictures() && !violated.is_empty()) {
-            state["svg"] = story.svg(self.property.as_deref()).into();
+        if let Some(timeline) = timeline.filter(|timeline| timeline.has_pictures() && !violated.is_empty()) {
+            state["svg"] = timeline.svg(self.property.as_deref()).into();
         }
     }
 }

@@ -66,7 +66,7 @@ impl OwnPages {
                 continue;
             }
             let id = subject.properties()[subject.find_property(&verdict.property)?].id;
-            if subject.story(&path).is_none_or(|story| story.verdict(id).is_none()) {
+            if subject.timeline(&path).is_none_or(|timeline| timeline.verdict(id).is_none()) {
                 return Err(
                     format!("its path no longer violates {id} in {}; write the report again", subject.name()).into()
                 );

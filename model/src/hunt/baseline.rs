@@ -156,7 +156,7 @@ impl Hunt<'_> {
         let lead = if if_absent == Effect::Added { "Without the change" } else { "With the change" };
         let parting = other.as_ref().filter(|_| effect == if_absent).and_then(|other| {
             let subject = &case.custom.subject;
-            let (own, other) = (subject.story(&case.path)?, other.subject.repeated(&subject.script(&case.path)));
+            let (own, other) = (subject.timeline(&case.path)?, other.subject.repeated(&subject.script(&case.path)));
             let step = own.fork(&other, case.property_id())?;
             Some((step, own.contrast(&other, lead, step).unwrap_or_default()))
         });

@@ -253,8 +253,9 @@ fn description(entry: &Entry) -> String {
         ),
         None => format!("{} fails in {}{length}.", subject.property_title(id), counted(steps)),
     }];
-    let story = subject.story(&case.path).filter(|_| counterexample.is_none() && cause.limit().is_none());
-    sentences.extend(story.and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())));
+    let timeline = subject.timeline(&case.path).filter(|_| counterexample.is_none() && cause.limit().is_none());
+    sentences
+        .extend(timeline.and_then(|timeline| Some(timeline.violation(steps, Some(id))?.harm.as_ref()?.text.clone())));
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),

@@ -25,7 +25,7 @@ pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::route::question_named;
-use crate::story::{Storyline, Timing, Written};
+use crate::story::{Story, Timing, Written};
 
 const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -163,13 +163,13 @@ impl ConfigFile {
         question: Question,
         timing: Option<Timing>,
         registry: &Registry,
-    ) -> Result<(Option<Storyline>, Custom), QuestionError> {
+    ) -> Result<(Option<Story>, Custom), QuestionError> {
         let Some(steps) = &self.steps else {
             let needless = |_| Err(QuestionError::Invalid("`timing` needs `steps`".to_owned()));
             return self.timing.map_or_else(|| Ok((None, registry.customize(&question)?)), needless);
         };
         let timing = timing.or(self.timing).unwrap_or_default();
-        let (mut story, custom) = Storyline::new(steps, question, timing, registry)?;
+        let (mut story, custom) = Story::new(steps, question, timing, registry)?;
         story.title = self.title();
         let impossible = self.expect.iter().flat_map(|entries| &entries.pairs).find(|(key, _)| key == "impossible");
         story.impossible = impossible.and_then(|(_, step)| step.parse().ok());

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{BECAUSE, CHANGES, VERDICTS, VERSION, as_given, brings_a_bug_back};
 use crate::check::own::Expected;
 use crate::embedded::Starter;
-use crate::story::Storyline;
+use crate::story::Story;
 
 type Pair = (String, String);
 
@@ -116,7 +116,7 @@ pub(crate) fn last_values(pairs: &[Pair]) -> impl Iterator<Item = &Pair> {
 }
 
 /// A story as a file, with the changes of the flags and without the derived bounds.
-pub(crate) fn print_story(story: &Storyline, custom: &Custom, expected: &Expected) -> String {
+pub(crate) fn print_story(story: &Story, custom: &Custom, expected: &Expected) -> String {
     let Question { base, bounds, rules, unconditional, .. } = &story.given;
     let mut out = story.title.as_ref().map(|title| format!("title: {}\n", json!(title))).unwrap_or_default();
     let _ = writeln!(out, "configuration: {base}");

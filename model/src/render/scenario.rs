@@ -27,8 +27,8 @@ pub(crate) fn quoted(word: &str) -> String {
 
 /// The id of `preferred` if a state of the path violates it, or else that of the most harmful property that one violates.
 pub(crate) fn main_violation(subject: &dyn Subject, path: &Indices, preferred: Option<&str>) -> Option<&'static str> {
-    let (story, protocol) = (subject.story(path)?, Name::of(subject.name()).protocol);
-    let violated = subject.properties().into_iter().map(|one| one.id).filter(|id| story.verdict(id).is_some());
+    let (timeline, protocol) = (subject.timeline(path)?, Name::of(subject.name()).protocol);
+    let violated = subject.properties().into_iter().map(|one| one.id).filter(|id| timeline.verdict(id).is_some());
     violated.min_by_key(|id| (Some(*id) != preferred, harm_rank(protocol, id)))
 }
 
@@ -55,15 +55,15 @@ pub(crate) fn listed(actions: &[(usize, String)]) -> String {
 
 /// One sentence for each property that a state of the path violates, and for each event that switched properties off.
 pub(crate) fn results(subject: &dyn Subject, path: &Indices) -> Vec<String> {
-    let violated = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
+    let violated = subject.timeline(path).as_ref().map(first_violations).unwrap_or_default();
     let sentences = violated.iter().map(|(id, step)| format!("Step {step} violates {}.", subject.property_title(id)));
     sentences.chain(unviolated(subject, path)).collect()
 }
 
 /// Says if the path violates nothing, and which properties an event has switched off.
 pub(crate) fn unviolated(subject: &dyn Subject, path: &Indices) -> Vec<String> {
-    let Some(story) = subject.story(path) else { return Vec::new() };
-    let (mut sentences, violated) = (Vec::new(), first_violations(&story));
+    let Some(timeline) = subject.timeline(path) else { return Vec::new() };
+    let (mut sentences, violated) = (Vec::new(), first_violations(&timeline));
     if violated.is_empty() {
         sentences.push("This path violates no property.".to_owned());
     }

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use fencepost_core::engine::path::{Indices, PathError};
-use fencepost_core::engine::story::Story;
+use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::registry::Subject;
 use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
@@ -45,8 +45,8 @@ pub(crate) fn text(
     headings: &[(usize, String)],
 ) -> Result<String, PathError> {
     let (property, is_shortest) = (claim.map(|claim| claim.id), claim.is_some_and(|claim| claim.is_shortest));
-    let (steps, violated, story) = (path.steps(), subject.violated(path)?, subject.story(path));
-    let verdict = story.as_ref().zip(property).and_then(|(story, property)| story.verdict(property));
+    let (steps, violated, timeline) = (path.steps(), subject.violated(path)?, subject.timeline(path));
+    let verdict = timeline.as_ref().zip(property).and_then(|(timeline, property)| timeline.verdict(property));
     let claim = violated.iter().find(|claim| property == Some(claim.id)).map(|claim| (claim.id, claim.statement));
     let mut text = match claim.or(verdict.map(|verdict| (verdict.id, verdict.statement))) {
         Some((id, statement)) => {
@@ -56,16 +56,16 @@ pub(crate) fn text(
         None => format!("{} of {}:\n", counted(steps), subject.name()),
     };
     let mut lines = subject.narrate(path)?;
-    match (&story, detail) {
-        (Some(story), Detail::Full) => {
-            let _ = writeln!(text, "      initial state:{}", indented(&story.frames[0].state, 8));
-            for (line, frame) in lines.iter_mut().zip(&story.frames[1..]) {
+    match (&timeline, detail) {
+        (Some(timeline), Detail::Full) => {
+            let _ = writeln!(text, "      initial state:{}", indented(&timeline.frames[0].state, 8));
+            for (line, frame) in lines.iter_mut().zip(&timeline.frames[1..]) {
                 let _ = write!(line, "\n  state:{}", indented(&frame.state, 4));
             }
         }
-        (Some(story), Detail::Changes) if story.has_pictures() => {
-            let _ = writeln!(text, "   0  {}", indented(&with_changes(story, 0), 6).trim_start());
-            lines = (1..=steps).map(|step| with_changes(story, step)).collect();
+        (Some(timeline), Detail::Changes) if timeline.has_pictures() => {
+            let _ = writeln!(text, "   0  {}", indented(&with_changes(timeline, 0), 6).trim_start());
+            lines = (1..=steps).map(|step| with_changes(timeline, step)).collect();
         }
         _ => {}
     }
@@ -76,7 +76,7 @@ pub(crate) fn text(
         text.extend(lines.get(step).map(|line| format!("{:>4}  {}\n", step + 1, indented(line, 6).trim_start())));
     }
     let mut others =
-        story.as_ref().map_or_else(|| violated.iter().map(|claim| (claim.id, steps)).collect(), first_violations);
+        timeline.as_ref().map_or_else(|| violated.iter().map(|claim| (claim.id, steps)).collect(), first_violations);
     let also = if property.and_then(|id| others.shift_remove(id)).is_some() { " also" } else { "" };
     let sentence = |group: &[(&str, usize)]| {
         let titles: Vec<_> = group.iter().map(|(id, _)| subject.property_title(id)).collect();
@@ -87,11 +87,11 @@ pub(crate) fn text(
         text +=
             &paragraph(&Vec::from_iter(others).chunk_by(|a, b| a.1 == b.1).map(sentence).collect::<Vec<_>>().join(" "));
     }
-    if let Some(story) = &story
-        && let Some(violation) = verdict.or_else(|| story.violation(steps, property))
-        && (story.has_pictures() || violation.harm.is_some())
+    if let Some(timeline) = &timeline
+        && let Some(violation) = verdict.or_else(|| timeline.violation(steps, property))
+        && (timeline.has_pictures() || violation.harm.is_some())
     {
-        let harm = story.explain(steps, violation);
+        let harm = timeline.explain(steps, violation);
         text.extend(
             mistake.and_then(|mistake| mistake.name.as_ref()).map(|name| paragraph(&format!("Cause: {name}."))),
         );
@@ -110,19 +110,19 @@ pub(crate) fn counted(steps: impl std::fmt::Display) -> String {
 }
 
 /// The id of each property that the path violates, with the first step that does.
-pub(crate) fn first_violations(story: &Story) -> IndexMap<&'static str, usize> {
+pub(crate) fn first_violations(timeline: &Timeline) -> IndexMap<&'static str, usize> {
     let mut first = IndexMap::new();
-    for violation in story.frames.iter().flat_map(|frame| &frame.violations) {
+    for violation in timeline.frames.iter().flat_map(|frame| &frame.violations) {
         first.entry(violation.id).or_insert(violation.since);
     }
     first
 }
 
-fn with_changes(story: &Story, step: usize) -> String {
-    let frame = &story.frames[step];
-    let mut text = wrap_clauses(&story.headline(step), COLUMNS - 8).join("\n");
+fn with_changes(timeline: &Timeline, step: usize) -> String {
+    let frame = &timeline.frames[step];
+    let mut text = wrap_clauses(&timeline.headline(step), COLUMNS - 8).join("\n");
     let events = frame.scene.events.iter().map(|event| format!("=> {}", event.text));
-    for line in story.requests(step).into_iter().chain(story.changes(step)).chain(events) {
+    for line in timeline.requests(step).into_iter().chain(timeline.changes(step)).chain(events) {
         // The step's number and the indentation take 11 columns.
         let _ = write!(text, "\n  {}", wrap_clauses(&line, COLUMNS - 11).join("\n     "));
     }

@@ -132,7 +132,7 @@ pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), S
         source: error,
     })?;
     let is_earlier =
-        |property: &str| subject.story(&source.path).is_some_and(|story| story.verdict(property).is_some());
+        |property: &str| subject.timeline(&source.path).is_some_and(|timeline| timeline.verdict(property).is_some());
     match &source.property {
         Some(property) if !violated.iter().any(|claim| claim.id == property) && !is_earlier(property) => {
             Err(StoredError::NoViolation {

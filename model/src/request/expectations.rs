@@ -9,7 +9,7 @@ use crate::cause::{Case, Diagnosis, Length};
 use crate::check::causes::Causes;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::matrix::Matrix;
-use crate::story::Storyline;
+use crate::story::Story;
 use crate::terminal::warn;
 
 /// The limit of each search without `--state-limit`. Printing a file should not take as long as a large check.
@@ -21,7 +21,7 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
     let (subject, mut expected) = (check.custom.subject.as_ref(), check.expected.clone());
     let mut all: Vec<_> = expected.causes.values().flatten().cloned().collect();
     let Ok(question) = Question::parse(subject.name()) else { return (expected, all) };
-    let lab = Storyline::lab(check.story.as_ref(), registry);
+    let lab = Story::lab(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
     let matrix = Matrix::embedded(check.custom.model());
     let row = matrix.row(check.custom.row_name()).filter(|_| check.file.is_none());

@@ -19,7 +19,7 @@ use crate::error::CliError;
 use crate::question_file::ConfigFile;
 use crate::render::scenario::quoted;
 use crate::route::{question_named, with_meant_keys};
-use crate::story::{Storyline, Timing};
+use crate::story::{Story, Timing};
 use crate::terminal::warn;
 
 #[derive(Debug, Default, Args)]
@@ -177,7 +177,7 @@ impl Overrides {
     }
 
     /// The story in the one question file, if it has one.
-    pub(crate) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Storyline)>, CliError> {
+    pub(crate) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Story)>, CliError> {
         if self.files.is_empty() || !given.is_empty() {
             return Ok(None);
         }

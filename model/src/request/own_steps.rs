@@ -54,8 +54,8 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registr
     // The explorer and `show` word a delivery differently, and a user can copy from either.
     let wordings = |(index, action): &(usize, String)| {
         let mut all = vec![normalized(action)];
-        if let Some(story) = subject.story(&Indices([&path.0[..], &[*index]].concat())) {
-            all.extend([normalized(&story.frames[step].action), normalized(&story.headline(step))]);
+        if let Some(timeline) = subject.timeline(&Indices([&path.0[..], &[*index]].concat())) {
+            all.extend([normalized(&timeline.frames[step].action), normalized(&timeline.headline(step))]);
         }
         all
     };

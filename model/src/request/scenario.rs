@@ -17,7 +17,7 @@ use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::PlainRun;
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
-use crate::story::{Storyline, Told};
+use crate::story::{Story, Told};
 use crate::terminal::warn;
 
 pub(crate) struct Scenario {
@@ -34,7 +34,7 @@ pub(crate) struct Scenario {
     pub(crate) problem: Option<String>,
     /// The exit code that [`Self::problem`] calls for.
     pub(crate) problem_code: u8,
-    pub(crate) story: Option<Storyline>,
+    pub(crate) story: Option<Story>,
 }
 
 /// The arguments that `show` and `explore` share.
@@ -94,7 +94,7 @@ impl Scenario {
 
     pub(crate) fn of_story(
         check: &OwnCheck,
-        story: &Storyline,
+        story: &Story,
         violates: Option<&str>,
         search: &Search,
     ) -> Result<Self, CliError> {
@@ -119,7 +119,7 @@ impl Scenario {
         let mut scenario = Self::new(Arc::clone(subject), run.path.clone());
         (scenario.title, scenario.headings) = (story.title.clone(), story.headings(run));
         scenario.property = worst.map(|(index, _)| properties[*index].id);
-        let shown = subject.story(&run.path).expect("the search found this path");
+        let shown = subject.timeline(&run.path).expect("the search found this path");
         let others =
             played.violations.keys().map(|index| properties[*index].id).filter(|id| shown.verdict(id).is_none());
         let others = others.map(|id| subject.property_name(id)).collect::<Vec<_>>().join(", ");
@@ -154,7 +154,7 @@ impl Scenario {
     }
 
     pub(crate) fn cause(&self, registry: &Registry) -> Option<Diagnosis> {
-        Storyline::lab(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
+        Story::lab(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
     }
 
     pub(crate) fn saved(&self, cause: Option<&Diagnosis>, registry: &Registry) -> Result<Saved, RenderError> {
@@ -173,7 +173,7 @@ impl Scenario {
         let subject = registry.resolve(&overrides.name(own.name(), registry)?)?;
         let repeated = subject.replayed(&own.script(&path));
         let (step, next) = (repeated.steps() + 1, scenario::next_actions(subject.as_ref(), &repeated)?);
-        let problem = own.story(&path).filter(|_| step <= path.steps()).map(|story| {
+        let problem = own.timeline(&path).filter(|_| step <= path.steps()).map(|story| {
             let instead = if next.is_empty() {
                 "Nothing else can.".to_owned()
             } else {

@@ -84,7 +84,7 @@ impl Selection {
                     && length::shortest(subject.as_ref(), id, registry) == Some(path.steps())
         };
         // In an edited model, the stored path may lead elsewhere.
-        let is_valid = |path: &&Indices| subject.story(path).is_some_and(|story| story.verdict(id).is_some());
+        let is_valid = |path: &&Indices| subject.timeline(path).is_some_and(|timeline| timeline.verdict(id).is_some());
         match run.path.as_ref().filter(is_asked).filter(is_valid).cloned() {
             Some(path) => Ok(Self { subject, path: Some(path), property: Some(id.to_owned()), is_searched: false }),
             None => Self::searched(subject, id, search),

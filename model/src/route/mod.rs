@@ -17,7 +17,7 @@ mod proposal;
 mod traced;
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::engine::story::Story;
+use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::custom::{Custom, Question, QuestionError};
 use fencepost_core::registry::names::Name;
@@ -86,18 +86,18 @@ pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<
         }
         if is_run_of(&bug, bug.shown()) {
             let mistake = mistake.established();
-            return if bug.past().is_some() { at_first_decision(mistake, told.story) } else { mistake };
+            return if bug.past().is_some() { at_first_decision(mistake, told.timeline) } else { mistake };
         }
     }
     mistake
 }
 
 /// The runs can first differ in what would happen to a message. The bug is then the step that decides on that message.
-fn at_first_decision(mistake: Mistake, story: &Story) -> Mistake {
-    let Some(fixed) = mistake.fix.as_ref().map(|fix| &fix.story) else { return mistake };
-    let decides = |step: &usize| story.frames[*step].scene.events != fixed.frames[*step].scene.events;
-    let step = (mistake.step..story.frames.len()).find(decides).unwrap_or(mistake.step);
-    let (instead, mut mistake) = (story.instead(fixed, step), mistake);
+fn at_first_decision(mistake: Mistake, timeline: &Timeline) -> Mistake {
+    let Some(fixed) = mistake.fix.as_ref().map(|fix| &fix.timeline) else { return mistake };
+    let decides = |step: &usize| timeline.frames[*step].scene.events != fixed.frames[*step].scene.events;
+    let step = (mistake.step..timeline.frames.len()).find(decides).unwrap_or(mistake.step);
+    let (instead, mut mistake) = (timeline.instead(fixed, step), mistake);
     (mistake.step, mistake.instead) = (step, instead);
     mistake
 }

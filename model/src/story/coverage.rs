@@ -9,7 +9,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::Feature;
 
 use super::bounds::Needs;
-use super::{Storyline, Timing, Vocabulary, is_given};
+use super::{Story, Timing, Vocabulary, is_given};
 
 /// Something that the search has only if the story mentions it.
 #[derive(Clone, serde::Serialize)]
@@ -30,7 +30,7 @@ pub(super) fn left_out(needs: Needs<'_>, vocabulary: &'static Vocabulary) -> Vec
     all.filter(|one| !one.holds.is_empty()).collect()
 }
 
-impl Storyline {
+impl Story {
     /// A sentence that names [`Self::left_out`].
     pub(crate) fn left_out_in_words(&self) -> Option<String> {
         let named = |LeftOut { what, holds }: &LeftOut| format!("{what} (`{}`)", holds.join("` or `"));

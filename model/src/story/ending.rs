@@ -10,7 +10,7 @@ use indexmap::IndexSet;
 
 use super::schedule::Play;
 use super::syntax::{Kind, Step};
-use super::{Storyline, Timing};
+use super::{Story, Timing};
 
 const UNDECIDED: &str = "The story was not told to its end, so this says nothing about Kafka.";
 
@@ -38,7 +38,7 @@ pub(crate) struct Impossible {
     pub(crate) check: Option<String>,
 }
 
-impl Storyline {
+impl Story {
     pub(crate) fn tell(&self, subject: &dyn Subject, limits: &Limits) -> Told {
         let (Play { played, used_holds, .. }, waits) = self.search(subject, limits);
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));

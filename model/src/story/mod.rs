@@ -54,7 +54,7 @@ pub(crate) enum Timing {
 }
 
 #[derive(Clone)]
-pub(crate) struct Storyline {
+pub(crate) struct Story {
     pub(crate) title: Option<String>,
     pub(crate) timing: Timing,
     /// The number of the step that the file expects to be impossible.
@@ -79,7 +79,7 @@ pub(crate) struct Storyline {
 /// The derived bounds that the user has replaced, as `key=value`, and the configuration that has them after all.
 type Replaced = (Vec<String>, Option<Arc<dyn Subject>>);
 
-impl Storyline {
+impl Story {
     /// Reads the steps, and builds the configuration in which they run.
     pub(crate) fn new(
         written: &Written,
@@ -222,7 +222,7 @@ impl Storyline {
     }
 }
 
-impl Retelling for Storyline {
+impl Retelling for Story {
     fn violation(&self, lab: &Lab<'_>, design: &Question, property: usize) -> Option<(Question, Script)> {
         let question = self.in_bounds(design);
         let subject = lab.registry.customize(&question).ok()?.subject;

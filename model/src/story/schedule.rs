@@ -15,7 +15,7 @@ use fencepost_core::registry::Subject;
 use super::coverage::oldest_release;
 use super::syntax::{Kind, Pattern, Step};
 use super::vocabulary::When;
-use super::{Storyline, Timing};
+use super::{Story, Timing};
 
 /// A routine step that has waited for a line of the story.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,7 +50,7 @@ pub(super) struct Play {
 
 /// One search's decisions.
 struct Schedule<'a> {
-    story: &'a Storyline,
+    story: &'a Story,
     ended: &'a [Ended],
     /// The lines whose events are left out.
     skipped: &'a Range<usize>,
@@ -58,7 +58,7 @@ struct Schedule<'a> {
     waits: RefCell<BTreeSet<Wait>>,
 }
 
-impl Storyline {
+impl Story {
     /// Plays the story without the waits in `ended`, and without the events of the lines in `skipped`.
     pub(super) fn play_once(
         &self,
@@ -120,7 +120,7 @@ impl<'a> Schedule<'a> {
 
     /// What a step of the model does before the story's step with this index.
     fn turn(&self, index: usize, step: &Move) -> Turn {
-        let story @ Storyline { steps, timing, .. } = self.story;
+        let story @ Story { steps, timing, .. } = self.story;
         let (when, is_due) =
             (story.vocabulary.verbs[step.verb].when, step.is_routine && !stays_fenced(&steps[..index], step));
         let Some(next) = steps.get(index) else {

@@ -6,9 +6,9 @@ use indexmap::IndexSet;
 use super::vocabulary::When;
 use super::*;
 
-fn story(configuration: &str, steps: &str) -> Result<(Storyline, Custom), String> {
+fn story(configuration: &str, steps: &str) -> Result<(Story, Custom), String> {
     let written = fencepost_fixtures::yaml::from_str(steps).expect("YAML");
-    Storyline::new(&written, Question::parse(configuration).expect("a name"), Timing::Rest, &Registry::shipped())
+    Story::new(&written, Question::parse(configuration).expect("a name"), Timing::Rest, &Registry::shipped())
         .map_err(|error| error.to_string())
 }
 

@@ -6,19 +6,19 @@
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::registry::Subject;
 
-use super::Storyline;
+use super::Story;
 use super::schedule::{Ended, Play, Wait, is_across};
 
 /// The plays of one story.
 struct Plays<'a> {
-    story: &'a Storyline,
+    story: &'a Story,
     subject: &'a dyn Subject,
     /// The design that each play is compared with.
     baseline: Option<&'a dyn Subject>,
     limits: &'a Limits,
 }
 
-impl Storyline {
+impl Story {
     /// Returns the play that counts, and a warning for each wait that has decided it.
     pub(super) fn search(&self, subject: &dyn Subject, limits: &Limits) -> (Play, Vec<String>) {
         self.search_beside(subject, None, limits)

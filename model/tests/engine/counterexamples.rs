@@ -48,10 +48,11 @@ fn the_story_of_every_finding_ends_with_its_harm() {
     let registry = Registry::shipped();
     for finding in FINDINGS {
         let (configuration, path) = finding.story();
-        let story = registry.resolve(configuration).expect("a configuration").story(&path.parse().expect("a path"));
-        let story = story.expect("the path fits");
-        let verdict = story.verdict(finding.properties[0]).expect("a violation");
-        assert!(verdict.since == story.steps() && verdict.harm.is_some(), "{}", finding.name);
+        let timeline =
+            registry.resolve(configuration).expect("a configuration").timeline(&path.parse().expect("a path"));
+        let timeline = timeline.expect("the path fits");
+        let verdict = timeline.verdict(finding.properties[0]).expect("a violation");
+        assert!(verdict.since == timeline.steps() && verdict.harm.is_some(), "{}", finding.name);
     }
     let text = run(0, &["show", "deleted-replica-elected"]);
     assert!(text.contains("6  the operator cancels the reassignment") && text.contains("Step 8 is the bug."), "{text}");
@@ -123,7 +124,7 @@ fn a_random_path_of_every_configuration_can_be_shown() {
         for (seed, configuration) in (0..).zip(P::configurations()) {
             let path = random_path(&configuration.protocol, seed, 0, 30);
             let subject = registry.find(&configuration.name).expect("a configuration");
-            let svg = subject.story(&path).expect("it fits").svg(None);
+            let svg = subject.timeline(&path).expect("it fits").svg(None);
             assert_eq!(svg.matches("band step").count(), path.steps(), "{}", configuration.name);
             assert!(show::text(subject.as_ref(), &path, None).expect("it fits").contains("initial state"));
         }

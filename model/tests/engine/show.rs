@@ -31,7 +31,7 @@ fn a_counterexample_is_shown_in_three_formats() {
 fn a_diagram_has_an_arrow_for_each_message_and_says_what_is_violated() {
     let registry = registry();
     let subject = registry.find("toy/careless/one-ask").expect("a configuration");
-    let svg = subject.story(&counterexample(subject.as_ref())).expect("a path").svg(None);
+    let svg = subject.timeline(&counterexample(subject.as_ref())).expect("a path").svg(None);
     assert_eq!(svg.matches("class=\"message\"").count(), 4, "two requests and two answers");
     assert_eq!(svg.matches("class=\"event\"").count(), 2, "each client asks once");
     assert!(svg.contains("violates T1: one client at most holds the ticket"));
@@ -46,7 +46,7 @@ fn a_lost_message_and_one_under_way_do_not_arrive_in_a_diagram() {
     let subject = registry.find("toy/polite/lossy").expect("a configuration");
     // Both clients send a request. Client 1's is lost, and client 2's is still in flight.
     let path = "0/0/2/0".parse().expect("a path");
-    let svg = subject.story(&path).expect("a path").svg(None);
+    let svg = subject.timeline(&path).expect("a path").svg(None);
     let count = |class: &str| svg.matches(&format!("class=\"{class}\"")).count();
     assert_eq!((count("message"), count("lost"), count("flying")), (0, 1, 1));
     insta::assert_snapshot!("mermaid_lost", subject.mermaid(&path).expect("a diagram"));

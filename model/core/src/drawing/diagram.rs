@@ -5,21 +5,21 @@ use std::fmt::Write;
 use super::canvas::Canvas;
 use super::{picture, sequence};
 use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::story::{Message, Story};
+use crate::engine::timeline::{Message, Timeline};
 
 /// The last state above the sequence diagram, as SVG. Returns `None` if there is neither a step nor a picture.
 pub fn svg<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Option<String> {
-    let story = Story::new(protocol, walk);
-    (walk.len() > 1 || walk.len() == 1 && story.has_pictures()).then(|| story.svg(None))
+    let timeline = Timeline::new(protocol, walk);
+    (walk.len() > 1 || walk.len() == 1 && timeline.has_pictures()).then(|| timeline.svg(None))
 }
 
 /// The sequence diagram as Mermaid text. Mermaid has no slanted arrows, so a delayed message says when it was sent.
 pub fn mermaid<P: Protocol>(protocol: &P, walk: &Walk<P>) -> String {
-    Story::new(protocol, walk).mermaid()
+    Timeline::new(protocol, walk).mermaid()
 }
 
 /// Where a state violates several properties, these images explain `focus`.
-impl Story {
+impl Timeline {
     #[must_use]
     pub fn svg(&self, focus: Option<&str>) -> String {
         let mut canvas = Canvas::default();

@@ -5,7 +5,7 @@
 
 use super::canvas::{Canvas, LINE, MARGIN, Point, WIDTH, width_of};
 use crate::engine::scene::{Cell, Harm, Row, Status, label_at};
-use crate::engine::story::Story;
+use crate::engine::timeline::Timeline;
 
 /// The left edge of the first column.
 const GRID: usize = 96;
@@ -16,12 +16,12 @@ const FACTS: usize = 270;
 const COLOURS: u8 = 7;
 
 /// Draws the state after `step`, and its violation if it has one. It marks what the step changed.
-pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Option<&str>) {
-    let frame = &story.frames[step];
+pub(super) fn draw(canvas: &mut Canvas, timeline: &Timeline, step: usize, focus: Option<&str>) {
+    let frame = &timeline.frames[step];
     let title = if step == 0 { "Initial state".to_owned() } else { format!("After step {step}: {}", frame.action) };
     canvas.y = canvas.text("strong", (MARGIN, canvas.y + MARGIN), RIGHT - MARGIN, &title) + 8;
-    let violation = story.violation(step, focus);
-    if story.has_pictures() {
+    let violation = timeline.violation(step, focus);
+    if timeline.has_pictures() {
         let harm = violation.filter(|violation| violation.since == step).and_then(|violation| violation.harm.as_ref());
         let harmless = Harm::default();
         let columns = frame.scene.columns.len().max(1);
@@ -33,7 +33,7 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Optio
             harm: harm.unwrap_or(&harmless),
             has_header: false,
         };
-        let before = &story.frames[step.saturating_sub(1)].scene;
+        let before = &timeline.frames[step.saturating_sub(1)].scene;
         let absent = Row::default();
         for row in &frame.scene.rows {
             grid.row(row, before.row(&row.name).unwrap_or(&absent));
@@ -42,7 +42,7 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, step: usize, focus: Optio
     }
     if let Some(violation) = violation {
         let (top, left, width) = (canvas.y, 2 * MARGIN, RIGHT - 3 * MARGIN);
-        let mut y = canvas.text("wrong", (left, top + 8), width, &story.explain(step, violation)) + 4;
+        let mut y = canvas.text("wrong", (left, top + 8), width, &timeline.explain(step, violation)) + 4;
         y = canvas.text("", (left, y), width, &format!("This violates {}: {}.", violation.name, violation.statement));
         let others: Vec<_> =
             frame.violations.iter().map(|other| other.name).filter(|name| *name != violation.name).collect();

@@ -4,7 +4,7 @@
 //! has its own band, with its label to the right of the lanes, so labels cannot overlap each other or an arrow.
 
 use super::canvas::{Canvas, LINE, MARGIN, WIDTH, width_of};
-use crate::engine::story::Story;
+use crate::engine::timeline::Timeline;
 
 /// The lanes together take at most this width.
 const LANES: usize = 410;
@@ -12,8 +12,8 @@ const LANES: usize = 410;
 const NUMBER: usize = 36;
 const PADDING: usize = 4;
 
-pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
-    let lanes = &story.lanes;
+pub(super) fn draw(canvas: &mut Canvas, timeline: &Timeline, focus: Option<&str>) {
+    let lanes = &timeline.lanes;
     let spacing = (LANES / lanes.len().max(1)).min(84);
     let x = |lane: usize| MARGIN + lane * spacing + spacing / 2;
     let left = MARGIN + lanes.len() * spacing;
@@ -30,13 +30,13 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
         canvas.y = canvas.y.max(bottom + 2);
     }
 
-    let violation = story.violation(story.steps(), focus);
-    let harmful = violation.filter(|one| one.since == story.steps()).and_then(|one| one.harm.as_ref()?.delivery);
+    let violation = timeline.violation(timeline.steps(), focus);
+    let harmful = violation.filter(|one| one.since == timeline.steps()).and_then(|one| one.harm.as_ref()?.delivery);
     let verdict =
         if harmful.is_none() { violation.map(|one| (one.since, format!("violates {}", one.name))) } else { None };
     let mut levels = vec![canvas.y];
     let mut arrows = Vec::new();
-    for (step, frame) in story.frames.iter().enumerate().skip(1) {
+    for (step, frame) in timeline.frames.iter().enumerate().skip(1) {
         let mut labels = vec![("", frame.action.as_str())];
         labels.extend(frame.scene.events.iter().map(|event| ("note", event.text.as_str())));
         labels.extend(verdict.iter().filter(|(since, _)| *since == step).map(|(_, text)| ("wrong", text.as_str())));
@@ -45,22 +45,22 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
         levels.push(ys[0]);
         arrows.extend(frame.arrows.iter().map(|(from, to)| ("input", (x(*from), ys[0]), (x(*to), ys[0]))));
         for (event, y) in frame.scene.events.iter().zip(&ys[1..]) {
-            arrows.extend(story.output(frame, event).map(|(from, to)| ("output", (x(from), *y), (x(to), *y))));
+            arrows.extend(timeline.output(frame, event).map(|(from, to)| ("output", (x(from), *y), (x(to), *y))));
         }
     }
 
     if let Some((index, result)) = harmful {
-        let message = &story.messages[index];
+        let message = &timeline.messages[index];
         let ys = band(
             canvas,
             "banner",
             left,
             "next",
-            &[("wrong", &story.arrival(index)), ("wrong", &result.to_uppercase())],
+            &[("wrong", &timeline.arrival(index)), ("wrong", &result.to_uppercase())],
         );
         arrows.push(("harmful", (x(message.src), levels[message.sent]), (x(message.dst), ys[0])));
     }
-    for (index, message) in story.messages.iter().enumerate() {
+    for (index, message) in timeline.messages.iter().enumerate() {
         let (from, to) = ((x(message.src), levels[message.sent]), x(message.dst));
         let short = if from.0 < to { to - spacing / 3 } else { to + spacing / 3 };
         match message.ended {
@@ -80,7 +80,7 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
     for (class, from, to) in arrows {
         canvas.arrow(class, from, to);
     }
-    for (frame, y) in story.frames.iter().zip(levels).skip(1) {
+    for (frame, y) in timeline.frames.iter().zip(levels).skip(1) {
         if frame.message.is_none() && frame.arrows.is_empty() {
             canvas.rect("event", (x(frame.lane) - 4, y - 4), 8, 8);
         }

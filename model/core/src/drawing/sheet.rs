@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use crate::engine::scene::{Cell, Harm, Row, Status, label_at};
-use crate::engine::story::{Story, Violation};
+use crate::engine::timeline::{Timeline, Violation};
 
 #[derive(Serialize)]
 struct Sheet {
@@ -120,12 +120,12 @@ struct Context<'a> {
     harm: &'a Harm,
 }
 
-impl Story {
+impl Timeline {
     /// The data of a page. `other` is the run with or without the fix, whose differences are marked at the steps that
     /// are `compared`. Where a step violates several properties, it explains `focus`.
     #[must_use]
     pub fn sheet(&self, focus: &str, other: Option<&Self>, compared: &dyn Fn(usize) -> bool) -> impl Serialize + use<> {
-        let scenes = || [self].into_iter().chain(other).flat_map(|story| &story.frames).map(|frame| &frame.scene);
+        let scenes = || [self].into_iter().chain(other).flat_map(|timeline| &timeline.frames).map(|frame| &frame.scene);
         let columns = scenes().map(|scene| &scene.columns).max_by_key(|all| all.len()).cloned().unwrap_or_default();
         let mut places: Vec<&str> = Vec::new();
         for scene in scenes() {

@@ -27,7 +27,7 @@ pub mod path;
 pub mod reads;
 pub mod repeat;
 pub mod simulate;
-pub mod story;
+pub mod timeline;
 
 // The searches.
 pub mod comparison;

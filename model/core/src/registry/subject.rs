@@ -29,8 +29,8 @@ use crate::engine::script::{Script, Steering};
 use crate::engine::search::Labels;
 use crate::engine::simulate::Random;
 use crate::engine::state_space::StateSpace;
-use crate::engine::story::Story;
 use crate::engine::swarm::Sample;
+use crate::engine::timeline::Timeline;
 use crate::engine::verbs::{Move, Obstacle, Undone};
 
 /// The description of a property, for reports.
@@ -103,9 +103,9 @@ pub trait Subject: Send + Sync {
     /// The descriptive name of the property with this id.
     fn property_name(&self, id: &'static str) -> &'static str;
     /// A path with the picture of each state. Returns `None` if the path does not fit.
-    fn story(&self, path: &Indices) -> Option<Story>;
+    fn timeline(&self, path: &Indices) -> Option<Timeline>;
     /// Repeats a path's actions in the fixed variant, if the protocol has one.
-    fn fixed_story(&self, path: &Indices) -> Option<Story>;
+    fn fixed_timeline(&self, path: &Indices) -> Option<Timeline>;
     /// Returns the state representation for fencepost's own breadth-first search. With `None`, a check uses
     /// [`Self::count`] and [`Self::shortest`].
     fn state_space(&self) -> Option<StateSpace>;
@@ -153,7 +153,7 @@ pub trait Subject: Send + Sync {
     /// See `Script::shortened`.
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// Repeats a script with the same step numbers.
-    fn repeated(&self, script: &Script) -> Story;
+    fn repeated(&self, script: &Script) -> Timeline;
     /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`Facts::applied`] to look for.
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
     /// True if the model states goals for fair runs.

@@ -36,9 +36,9 @@ use crate::engine::script::{Script, Steering};
 use crate::engine::search::{self, Labels, Number, Visit};
 use crate::engine::simulate::{Random, random_path};
 use crate::engine::state_space::StateSpace;
-use crate::engine::story::Story;
 use crate::engine::survey::{Request, Survey};
 use crate::engine::swarm::{self, Choice, Sample};
+use crate::engine::timeline::Timeline;
 use crate::engine::verbs::{Move, Obstacle, Undone};
 use crate::engine::world::{World, WorldState};
 use crate::engine::{distributed, panic_search, walks};
@@ -169,12 +169,12 @@ impl<P: Catalogue> Subject for Typed<P> {
         Ok(last.map_or_else(Vec::new, |state| world.violations(state).map(Property::of).collect()))
     }
 
-    fn story(&self, path: &Indices) -> Option<Story> {
-        Some(Story::new(&self.0.protocol, &self.walked(path).ok()?.1))
+    fn timeline(&self, path: &Indices) -> Option<Timeline> {
+        Some(Timeline::new(&self.0.protocol, &self.walked(path).ok()?.1))
     }
 
-    fn fixed_story(&self, path: &Indices) -> Option<Story> {
-        Story::with_fix(&self.0.protocol, &self.walked(path).ok()?.1)
+    fn fixed_timeline(&self, path: &Indices) -> Option<Timeline> {
+        Timeline::with_fix(&self.0.protocol, &self.walked(path).ok()?.1)
     }
 
     fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
@@ -298,8 +298,8 @@ impl<P: Catalogue> Subject for Typed<P> {
         within(&self.0.name, || script.shortened(&self.world(), property))
     }
 
-    fn repeated(&self, script: &Script) -> Story {
-        Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), &script.actions(&self.0.protocol)))
+    fn repeated(&self, script: &Script) -> Timeline {
+        Timeline::new(&self.0.protocol, &Repetition::aligned(&self.world(), &script.actions(&self.0.protocol)))
     }
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {

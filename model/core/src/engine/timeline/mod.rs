@@ -11,7 +11,7 @@ use crate::engine::world::{Action, Envelope, World};
 
 /// A path, ready to be shown.
 #[derive(Debug)]
-pub struct Story {
+pub struct Timeline {
     /// The columns of the sequence diagram: the actors, between the outside parties that the path has.
     pub(crate) lanes: Vec<String>,
     /// The initial state, then one frame per step.
@@ -58,13 +58,13 @@ pub struct Violation {
     pub statement: &'static str,
     /// The step that violated the property.
     pub since: usize,
-    /// The violation in concrete values, as of step `since`. Its `delivery` is an index into [`Story::messages`].
+    /// The violation in concrete values, as of step `since`. Its `delivery` is an index into [`Timeline::messages`].
     pub harm: Option<Harm>,
     /// True if the step only completes an earlier violation, as the response to a commit does.
     is_outcome: bool,
 }
 
-impl Story {
+impl Timeline {
     /// Repeats a counterexample's actions in the fixed variant. The steps keep their numbers.
     pub(crate) fn with_fix<P: Catalogue>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
         let world = World::new(protocol.fixed()?.1);
@@ -95,14 +95,14 @@ fn lanes(actors: Vec<String>, scenes: &[Scene]) -> (Vec<String>, usize) {
     (lanes, first_actor)
 }
 
-impl Story {
+impl Timeline {
     /// A state without an action in the middle of `walk` stands for a step that is skipped.
     pub(crate) fn new<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Self {
         let world = World::new(protocol.clone());
         let scenes: Vec<_> = (0..walk.len()).map(|step| protocol.scene(&walk[..=step])).collect();
         let (lanes, first_actor) = lanes(protocol.lanes(), &scenes);
         let lane = |of_actor: u8| first_actor + usize::from(of_actor);
-        let mut story = Self { lanes, frames: Vec::new(), messages: Vec::new() };
+        let mut timeline = Self { lanes, frames: Vec::new(), messages: Vec::new() };
         // Each envelope of the network with the index of its message. Of two equal ones, the older arrives first.
         let mut in_flight: Vec<(Envelope<P::Msg>, usize)> = Vec::new();
         let take = |from: &mut Vec<(Envelope<P::Msg>, usize)>, envelope: &Envelope<P::Msg>| {
@@ -120,10 +120,10 @@ impl Story {
                 }
                 Some(action @ (Action::Deliver(envelope) | Action::Drop(envelope))) if P::SHOWS_MESSAGES => {
                     let index = take(&mut in_flight, envelope).expect("only a message in flight arrives");
-                    let message = &mut story.messages[index];
+                    let message = &mut timeline.messages[index];
                     (message.ended, message.lost) = (Some(step), matches!(action, Action::Drop(_)));
                     (frame.lane, frame.message) = (message.dst, Some(index));
-                    frame.action = story.arrival(index);
+                    frame.action = timeline.arrival(index);
                 }
                 Some(_) => {}
             }
@@ -134,12 +134,12 @@ impl Story {
                     let [src, dst] = [envelope.src, envelope.dst].map(|id| lane(protocol.lane(id, &envelope.msg)));
                     let text = protocol.describe_sent(envelope.src, &envelope.msg);
                     let content = protocol.describe_message(&envelope.msg);
-                    story.messages.push(Message { src, dst, text, content, sent: step, ended: None, lost: false });
-                    story.messages.len() - 1
+                    timeline.messages.push(Message { src, dst, text, content, sent: step, ended: None, lost: false });
+                    timeline.messages.len() - 1
                 });
                 in_flight.push((*envelope, index));
             }
-            let previous = story.frames.last();
+            let previous = timeline.frames.last();
             for claim in world.violations(state) {
                 let known = previous.and_then(|frame| frame.violations.iter().find(|known| known.id == claim.id));
                 frame.violations.push(known.cloned().unwrap_or_else(|| {
@@ -151,9 +151,9 @@ impl Story {
                     Violation { id, name, statement, since: step, harm, is_outcome: false }
                 }));
             }
-            story.push(frame);
+            timeline.push(frame);
         }
-        story
+        timeline
     }
 
     /// Adds a frame, with what its scene says about the step.

@@ -2,23 +2,25 @@
 
 use std::collections::BTreeMap;
 
-use super::{Message, Story};
+use super::{Message, Timeline};
 use crate::engine::scene::{Cell, Event, Row};
 
-impl Story {
+impl Timeline {
     /// The step from which this path and `fixed` differ until this one violates `property`. An earlier difference that
     /// the two runs overcome did not cause the violation.
     #[must_use]
     pub fn fork(&self, fixed: &Self, property: &str) -> Option<usize> {
         let end = self.verdict(property)?.since;
         let acts_alike = |step: usize| {
-            let flying = |story: &Self| story.in_flight(step).map(|(_, one)| one.content.clone()).collect::<Vec<_>>();
+            let flying =
+                |timeline: &Self| timeline.in_flight(step).map(|(_, one)| one.content.clone()).collect::<Vec<_>>();
             !fixed.frames[step].is_skipped
                 && self.frames[step].scene.events == fixed.frames[step].scene.events
                 && flying(self) == flying(fixed)
         };
         let agrees = |step: &usize| {
-            let decided = |story: &Self| story.frames[*step].scene.rows.iter().map(Row::decided).collect::<Vec<_>>();
+            let decided =
+                |timeline: &Self| timeline.frames[*step].scene.rows.iter().map(Row::decided).collect::<Vec<_>>();
             acts_alike(*step) && decided(self) == decided(fixed)
         };
         match (0..=end).rfind(agrees) {
@@ -109,10 +111,10 @@ impl Story {
     }
 
     fn other_message(&self, fixed: &Self, lead: &str, step: usize) -> Option<String> {
-        let sent = |story: &Self| {
-            let all = story.messages.iter().filter(|message| message.sent == step);
+        let sent = |timeline: &Self| {
+            let all = timeline.messages.iter().filter(|message| message.sent == step);
             let texts: Vec<_> =
-                all.map(|Message { text, dst, .. }| format!("\"{text}\" to {}", story.lanes[*dst])).collect();
+                all.map(|Message { text, dst, .. }| format!("\"{text}\" to {}", timeline.lanes[*dst])).collect();
             if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
         };
         let (own, other, sender) = (sent(self), sent(fixed), &self.lanes[self.frames[step].lane]);
