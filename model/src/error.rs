@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use fencepost_core::engine::distributed::hosts::HostsError;
 use fencepost_core::engine::distributed::meet::MeetError;
 use fencepost_core::engine::distributed::team::TeamError;
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::registry::custom::QuestionError;
 use fencepost_core::registry::{RenderError, UnknownName};
 use fencepost_fixtures::program::FileError;
@@ -55,7 +55,7 @@ pub enum CliError {
         /// The configuration's name.
         configuration: String,
         /// The limit that stopped the search.
-        cut: Cut,
+        cut: StopReason,
     },
     /// An argument is missing, or the arguments cannot be combined.
     #[error("{0}")]

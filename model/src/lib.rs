@@ -65,7 +65,7 @@ pub mod engine {
 
     /// The limits of a search.
     pub mod limits {
-        pub use fencepost_core::engine::limits::{Cut, Limits};
+        pub use fencepost_core::engine::limits::{Limits, StopReason};
     }
 
     /// The traits of a protocol, its properties and its configurations.

@@ -5,12 +5,12 @@ use std::collections::HashMap;
 
 use fencepost_core::engine::fair;
 use fencepost_core::engine::keys::{ANY_NAME, text};
-use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::limits::{Limits, Silent, StopReason};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Shortest;
 use fencepost_core::engine::script::Script;
 use fencepost_core::engine::state_space::StateSpace;
-use fencepost_core::engine::survey::{Request, Strategy, Survey};
+use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
 use fencepost_core::findings::{Finding, terms};
 use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::names::Name;
@@ -88,7 +88,7 @@ impl Case {
 }
 
 /// Runs the experiments.
-pub(crate) struct Lab<'a> {
+pub(crate) struct Diagnoser<'a> {
     pub(crate) registry: &'a Registry,
     /// `states` limits each search. Without a deadline, the results are the same in every run.
     pub(crate) limits: Limits,
@@ -105,10 +105,10 @@ pub(crate) struct Lab<'a> {
 /// A story, as the experiments need it.
 pub(crate) trait Retelling: Sync {
     /// A run of the story that violates a property under the rules of `design`. The question has the story's bounds.
-    fn violation(&self, lab: &Lab<'_>, design: &Question, property: usize) -> Option<(Question, Script)>;
+    fn violation(&self, diagnoser: &Diagnoser<'_>, design: &Question, property: usize) -> Option<(Question, Script)>;
 }
 
-impl<'a> Lab<'a> {
+impl<'a> Diagnoser<'a> {
     /// Its searches are short, and their results depend on neither the time nor the memory.
     pub(crate) fn quick(registry: &'a Registry) -> Self {
         let limits = Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() };
@@ -173,11 +173,11 @@ impl<'a> Lab<'a> {
         let question =
             case.question.unconditional.then(|| Question { unconditional: false, ..case.question.clone() })?;
         let subject = self.registry.customize(&question).ok()?.subject;
-        let facts = subject.facts_after(&case.script);
+        let flags = subject.flags_after(&case.script);
         let mut left = (subject.properties().len()..).zip(subject.conditions());
         let (_, condition) =
-            left.find(|(bit, one)| facts.applied >> bit & 1 == 1 && one.properties.contains(&case.property_id()))?;
-        (facts.failed >> case.property & 1 == 0).then_some(condition.outside)
+            left.find(|(bit, one)| flags.applied >> bit & 1 == 1 && one.properties.contains(&case.property_id()))?;
+        (flags.failed >> case.property & 1 == 0).then_some(condition.outside)
     }
 
     /// The shortest violation, if an exhaustive search finds one within `limits`.
@@ -187,9 +187,15 @@ impl<'a> Lab<'a> {
     }
 
     /// The shortest violation, or that of the question's walks if it has some. An error means that it is undecided.
-    pub(crate) fn shortest(&self, question: &Question, property: usize, limits: &Limits) -> Result<Option<Case>, Cut> {
+    pub(crate) fn shortest(
+        &self,
+        question: &Question,
+        property: usize,
+        limits: &Limits,
+    ) -> Result<Option<Case>, StopReason> {
         let Ok(custom) = self.registry.customize(question) else { return Ok(None) };
-        let (space, enough) = (custom.subject.state_space(), |survey: &Survey| survey.violation(property).is_some());
+        let (space, enough) =
+            (custom.subject.state_space(), |survey: &SearchResult| survey.violation(property).is_some());
         let request = Request {
             properties: 1 << property,
             enough: &enough,

@@ -8,7 +8,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::limits::Limits;
 use super::repair::fixed_bugs;
-use super::{Case, Cause, Lab, Limit, Repair, rejected_in};
+use super::{Case, Cause, Diagnoser, Limit, Repair, rejected_in};
 
 /// What every command and report says about the cause of one violation.
 #[derive(Clone, Debug)]
@@ -23,7 +23,7 @@ pub(crate) struct Diagnosis {
 }
 
 impl Diagnosis {
-    /// A cause before [`Lab::diagnose`] has confirmed it, as a hunt has it while it searches.
+    /// A cause before [`Diagnoser::diagnose`] has confirmed it, as a hunt has it while it searches.
     pub(crate) fn preliminary(cause: Cause, case: &Case) -> Self {
         Self { cause, undone: None, came_later: false, property: case.property_name() }
     }
@@ -38,7 +38,7 @@ impl Diagnosis {
     }
 }
 
-impl Lab<'_> {
+impl Diagnoser<'_> {
     /// Names the cause. Unless it is on record, the experiments first shrink the path and all bounds, even pinned ones,
     /// because a property can have several causes within large bounds. A known cause must also fit the path as it was
     /// given, which is the one that the user sees.

@@ -15,7 +15,7 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::facts::Facts;
+use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::findings::Finding;
@@ -24,7 +24,7 @@ use fencepost_core::registry::shipped::Shipped;
 use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::variants::history::Bug;
 
-use super::{Case, Cause, Diagnosis, Lab, Length, Limit, Repair, rejected_in, repaired};
+use super::{Case, Cause, Diagnoser, Diagnosis, Length, Limit, Repair, rejected_in, repaired};
 
 /// What a report says about one step of a counterexample: that the design errs there, how, and what the fix does instead.
 pub(crate) struct Mistake {
@@ -58,7 +58,7 @@ pub(crate) struct Fix {
     pub(crate) design: String,
     pub(crate) timeline: Timeline,
     /// If the design differs by one change: its configuration, and what its last state shows.
-    pub(crate) outcome: Option<(Arc<dyn Subject>, Facts)>,
+    pub(crate) outcome: Option<(Arc<dyn Subject>, PropertyFlags)>,
 }
 
 /// A violation whose story is being told.
@@ -85,7 +85,7 @@ impl Mistake {
         let needs_name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
         let name = needs_name.and_then(|one| one.words(Length::Short));
 
-        let case = Lab::quick(registry).case_at(told.subject, told.path, told.property);
+        let case = Diagnoser::quick(registry).case_at(told.subject, told.path, told.property);
         let fix = case.as_ref().and_then(|case| Fix::by_repair(registry, told, case, &cause));
         let fix = fix.or_else(|| Fix::by_fixed_variant(told));
         let runs = Comparison::new(told, case.as_ref(), &cause, fix.as_ref());
@@ -127,12 +127,12 @@ impl Fix {
     fn by_repair(registry: &Registry, told: Told<'_>, case: &Case, cause: &Cause) -> Option<Self> {
         let (repair, script) = (cause.repair()?, told.subject.script(told.path));
         let subject = registry.customize(&repaired(&case.question, [&repair])).ok()?.subject;
-        let (timeline, facts) = (subject.repeated(&script), subject.facts_after(&script));
+        let (timeline, flags) = (subject.repeated(&script), subject.flags_after(&script));
         let design = match (cause.kafka_bug(), &repair) {
             (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
             _ => repair.to_string(),
         };
-        Some(Self { design, timeline, outcome: Some((subject, facts)) })
+        Some(Self { design, timeline, outcome: Some((subject, flags)) })
     }
 
     fn by_fixed_variant(told: Told<'_>) -> Option<Self> {
@@ -279,7 +279,7 @@ fn condition_left(registry: &Registry, case: &Case, when: &str) -> Option<usize>
     let claimed = registry.customize(&Question { unconditional: false, ..case.question.clone() }).ok()?.subject;
     let bit = claimed.properties().len() + claimed.conditions().iter().position(|one| one.outside == when)?;
     let prefix = |step: usize| case.custom.subject.script(&Indices(case.path.0[..=step].to_vec()));
-    (0..=case.path.steps()).find(|step| claimed.facts_after(&prefix(*step)).applied >> bit & 1 == 1)
+    (0..=case.path.steps()).find(|step| claimed.flags_after(&prefix(*step)).applied >> bit & 1 == 1)
 }
 
 fn summary(protocol: &str, mutant: &str) -> Option<String> {

@@ -5,7 +5,7 @@
 //!
 //! | module | subject |
 //! |---|---|
-//! | `diagnosis` | [`Lab::diagnose`], which every command asks, and its result |
+//! | `diagnosis` | [`Diagnoser::diagnose`], which every command asks, and its result |
 //! | `words` | that result in words and in JSON |
 //! | `case` | a violation, and how its bounds and its path are made smaller |
 //! | `repair` | the changes that could remove it |
@@ -34,7 +34,7 @@ use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 
-pub(crate) use case::{Case, Lab, Retelling};
+pub(crate) use case::{Case, Diagnoser, Retelling};
 pub(crate) use diagnosis::Diagnosis;
 pub(crate) use limits::Limit;
 use limits::Limits;
@@ -144,9 +144,9 @@ impl Cause {
     }
 
     /// The cause of a violation that no repair removes.
-    pub(crate) fn without_repair(lab: &Lab<'_>, case: &Case) -> Self {
+    pub(crate) fn without_repair(diagnoser: &Diagnoser<'_>, case: &Case) -> Self {
         let remains = |rule: &Repair| {
-            lab.moved(case, repaired(&case.question, [rule])).is_some_and(|other| plain_limit(&other).is_some())
+            diagnoser.moved(case, repaired(&case.question, [rule])).is_some_and(|other| plain_limit(&other).is_some())
         };
         Limit::fitting(case)
             .find(|limit| limit.fix.is_none() && limit.remains_with.as_ref().is_none_or(remains))
@@ -191,7 +191,7 @@ impl Cause {
     }
 }
 
-impl Lab<'_> {
+impl Diagnoser<'_> {
     /// Shrinks and attributes a violation. Lower bounds can bring about a known cause that the violation did not have, as
     /// when they remove a setting that a handler ignores. It is then shrunk only as far as that cause stays away.
     pub(crate) fn lowered_with_cause(&self, found: &Case) -> (Cause, Case) {
@@ -248,22 +248,22 @@ impl Lab<'_> {
     fn single_cause(&self, case: &Case) -> Cause {
         // A Kafka feature that is off must stay off, or the shrunk path could meet the conditions of another finding.
         let features_off = case.custom.bounds.iter().filter(|key| key.kafka_name.is_some() && key.value == false);
-        let lab = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..self.quickened() };
-        let cause = lab.cause_within_bounds(&lab.lowered(case.clone()));
+        let diagnoser = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..self.quickened() };
+        let cause = diagnoser.cause_within_bounds(&diagnoser.lowered(case.clone()));
         if !cause.fits(case) {
-            return lab.cause_within_bounds(case);
+            return diagnoser.cause_within_bounds(case);
         }
         // A later fix can include the one that the release lacks.
         if cause.kafka_bug().is_some() && cause.is_later_than(&case.question) {
-            let stopping = Repair::all(&case.custom).into_iter().filter(|repair| !lab.survives(case, [repair]));
+            let stopping = Repair::all(&case.custom).into_iter().filter(|repair| !diagnoser.survives(case, [repair]));
             let mut causes = stopping.map(|repair| Cause::of_repair(&repair, case));
             if let Some(own) = causes.find(|own| own.kafka_bug().is_some() && !own.is_later_than(&case.question)) {
                 return own;
             }
         }
         // In other bounds, a fix can stop steps that it does not stop in the given ones.
-        let is_ineffective = cause.repair().is_some_and(|repair| lab.survives(case, [&repair]));
-        let given = is_ineffective.then(|| lab.cause_within_bounds(case));
+        let is_ineffective = cause.repair().is_some_and(|repair| diagnoser.survives(case, [&repair]));
+        let given = is_ineffective.then(|| diagnoser.cause_within_bounds(case));
         given.filter(|given| !given.is_new() || cause.kafka_bug().is_some()).unwrap_or(cause)
     }
 
@@ -331,8 +331,8 @@ impl Lab<'_> {
     /// True if the path, up to its last step, violates a property that the finding does not, and has no known cause for that.
     fn has_other_new_harm(&self, case: &Case, finding: &Finding) -> bool {
         // Two violations in one step must not ask about each other without end.
-        let lab = Self { weighs_other_harm: false, ..self.quickened() };
-        self.weighs_other_harm && lab.follows_a_new_cause(case, &|id| !finding.properties.contains(&id))
+        let diagnoser = Self { weighs_other_harm: false, ..self.quickened() };
+        self.weighs_other_harm && diagnoser.follows_a_new_cause(case, &|id| !finding.properties.contains(&id))
     }
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.

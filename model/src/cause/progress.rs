@@ -5,14 +5,14 @@ use fencepost_core::findings::Finding;
 use fencepost_core::registry::release::FIXED;
 
 use super::limits;
-use super::{Case, Lab, Repair, repaired};
+use super::{Case, Diagnoser, Repair, repaired};
 
 /// The limit of each search for a stall.
 const STATES: u64 = 20_000;
 /// The properties about progress that `model/data/causes` lists under another harm than `stall`, by the start of their ids.
 const PROGRESS_IDS: [&str; 2] = ["L", "P7"];
 
-impl Lab<'_> {
+impl Diagnoser<'_> {
     /// True if the repair violates a property about progress that both the design and today's Kafka satisfy.
     pub(super) fn only_stalls(&self, case: &Case, repair: &Repair) -> bool {
         let to_kafka = Repair::towards_kafka(&case.custom);

@@ -8,7 +8,7 @@ use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::history::history;
 
 use super::limits::Limits;
-use super::{Case, Cause, Lab, Repair, Trigger, repaired, trigger_of};
+use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};
 
 fn all_names_exist(registry: &Registry, protocol: &str) {
     let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
@@ -57,7 +57,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let script = model.script(&finding.path.parse().expect("a path"));
         let question = Question::parse(finding.configuration).expect("a name");
         let property = model.find_property(finding.properties[0]).expect("a property");
-        let case = Lab::quick(registry).case(question, property, &script).expect("a violation");
+        let case = Diagnoser::quick(registry).case(question, property, &script).expect("a violation");
         let steps = case.events();
         let mut triggered = FINDINGS.iter().filter(|other| other.rule == finding.rule);
         let first = triggered.find(|other| case.fits(other, &steps));
@@ -83,12 +83,12 @@ fn a_limit_explains_no_worse_harm_than_its_own() {
     assert_eq!(harms_of("one-leader-per-epoch"), [""; 0]);
 }
 
-fn case_of(lab: &Lab<'_>, name: &str, property: &str, path: &str) -> Case {
-    let subject = lab.registry.resolve(name).expect("a configuration");
+fn case_of(diagnoser: &Diagnoser<'_>, name: &str, property: &str, path: &str) -> Case {
+    let subject = diagnoser.registry.resolve(name).expect("a configuration");
     let script = subject.script(&path.parse().expect("a path"));
     let property =
         if property == fair::NAME { fair::PROPERTY } else { subject.find_property(property).expect("a property") };
-    lab.case(Question::parse(name).expect("a name"), property, &script).expect("a violation")
+    diagnoser.case(Question::parse(name).expect("a name"), property, &script).expect("a violation")
 }
 
 fn limit_of(cause: &Cause) -> &str {
@@ -100,19 +100,22 @@ fn limit_of(cause: &Cause) -> &str {
 fn shrinking_names_no_cause_that_the_found_violation_lacks() {
     let name = "compaction/fixed/general:offsets=4:keys=3:rolls=3:clock=3:patience=1:dirty_percent=50:other=3";
     let registry = Registry::shipped();
-    let lab = Lab::quick(&registry);
-    let found = case_of(&lab, name, "L7", "0/5/5/1/7/6/1/4/6/6/5/0/4/2/0/0/0");
-    assert!(limit_of(&lab.diagnose(&lab.lowered(found.clone())).cause).starts_with("The log is not dirty enough"));
-    assert!(limit_of(&lab.lowered_with_cause(&found).0).starts_with("A dirtier log"));
+    let diagnoser = Diagnoser::quick(&registry);
+    let found = case_of(&diagnoser, name, "L7", "0/5/5/1/7/6/1/4/6/6/5/0/4/2/0/0/0");
+    assert!(
+        limit_of(&diagnoser.diagnose(&diagnoser.lowered(found.clone())).cause)
+            .starts_with("The log is not dirty enough")
+    );
+    assert!(limit_of(&diagnoser.lowered_with_cause(&found).0).starts_with("A dirtier log"));
 }
 
 #[test]
 fn fair_runs_find_the_stall_of_the_high_watermark_and_name_it() {
     let name = "replication/fixed/general:writes=1,0,0,0:crashes=0,1,0,0:restarts=false:fences=1:fenced=B:unfences=1";
     let registry = Registry::shipped();
-    let (lab, subject) = (Lab::quick(&registry), registry.resolve(name).expect("a configuration"));
-    let runs = subject.fair_runs(&mut Random::new(0, 0), 10_000, &lab.limits);
-    let (cause, _) = lab.lowered_with_cause(&case_of(&lab, name, fair::NAME, &runs.stalls[0].to_string()));
+    let (diagnoser, subject) = (Diagnoser::quick(&registry), registry.resolve(name).expect("a configuration"));
+    let runs = subject.fair_runs(&mut Random::new(0, 0), 10_000, &diagnoser.limits);
+    let (cause, _) = diagnoser.lowered_with_cause(&case_of(&diagnoser, name, fair::NAME, &runs.stalls[0].to_string()));
     assert!(limit_of(&cause).starts_with("The high watermark waits"), "{cause:?}");
 }
 
@@ -120,8 +123,8 @@ fn fair_runs_find_the_stall_of_the_high_watermark_and_name_it() {
 fn a_stuck_client_that_keeps_a_released_partition_is_a_known_stall() {
     let name = "fencing/fixed/general:partitions=2:targets=2:give_ups=1:assign_step=true:outside=2:stuck=true";
     let registry = Registry::shipped();
-    let lab = Lab::quick(&registry);
-    let (cause, _) = lab.lowered_with_cause(&case_of(&lab, name, fair::NAME, "0/0/4/1/0/0/0/5/1/2/1"));
+    let diagnoser = Diagnoser::quick(&registry);
+    let (cause, _) = diagnoser.lowered_with_cause(&case_of(&diagnoser, name, fair::NAME, "0/0/4/1/0/0/0/5/1/2/1"));
     assert!(limit_of(&cause).starts_with("H4"), "{cause:?}");
 }
 
@@ -130,17 +133,17 @@ fn a_forgotten_log_start_hides_the_events_of_a_limit_that_remains_with_its_fix()
     let bounds = "outside=1:uploaded=1:writes=1:deletions=1:elections=1:unclean=true:crashes=1";
     let name = format!("tiering/fixed/general:{bounds}:rule.checkpoints_log_start=false");
     let registry = Registry::shipped();
-    let lab = Lab::quick(&registry);
-    let case = case_of(&lab, &name, "T2", "0/2/2/3/0/4/0");
-    assert!(limit_of(&lab.diagnose(&case).cause).starts_with("A restarted follower keeps the local log start"));
+    let diagnoser = Diagnoser::quick(&registry);
+    let case = case_of(&diagnoser, &name, "T2", "0/2/2/3/0/4/0");
+    assert!(limit_of(&diagnoser.diagnose(&case).cause).starts_with("A restarted follower keeps the local log start"));
     let fixed = repaired(&case.question, [&Repair::rule("checkpoints_log_start", "true")]);
-    let remaining = lab.moved(&case, fixed).expect("the same steps still fail");
-    assert!(limit_of(&lab.diagnose(&remaining).cause).starts_with("A follower keeps the log start offset"));
+    let remaining = diagnoser.moved(&case, fixed).expect("the same steps still fail");
+    assert!(limit_of(&diagnoser.diagnose(&remaining).cause).starts_with("A follower keeps the log start offset"));
 
     // These steps have the same events, but only a broken fix lets them fail with the rule.
-    let broken = case_of(&lab, &name.replace("fixed", "fixed+start-not-checkpointed"), "T6", "0/3/4/0/5/0");
+    let broken = case_of(&diagnoser, &name.replace("fixed", "fixed+start-not-checkpointed"), "T6", "0/3/4/0/5/0");
     assert!(super::Limit::fitting(&broken).any(|limit| limit.remains_with.is_some()));
-    assert!(lab.diagnose(&broken).cause.is_new());
+    assert!(diagnoser.diagnose(&broken).cause.is_new());
 }
 
 /// Each row of the table ends with a configuration, a property, a path and the cause that they have.
@@ -151,13 +154,13 @@ fn each_row_of_the_decision_table_has_its_example() {
         return;
     };
     let (registry, mut examples) = (Registry::shipped(), Vec::new());
-    let lab = Lab::quick(&registry);
+    let diagnoser = Diagnoser::quick(&registry);
     for line in page.split("```text\n").nth(1).expect("the examples").lines().take_while(|line| *line != "```") {
         let [row, expected, name, property, path] = line.split_whitespace().collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
-        let case = case_of(&lab, name, property, path);
-        let (alone, diagnosis) = (lab.single_cause(&case), lab.diagnose(&case));
+        let case = case_of(&diagnoser, name, property, path);
+        let (alone, diagnosis) = (diagnoser.single_cause(&case), diagnoser.diagnose(&case));
         let named = |cause: &Cause| cause.name(if matches!(cause, Cause::Several) { "several" } else { "unknown" });
         let (alone, whole) = (named(&alone), named(diagnosis.known().unwrap_or(&diagnosis.cause)));
         let found = if alone == whole { whole } else { format!("{alone}>{whole}") };

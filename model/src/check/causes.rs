@@ -5,7 +5,7 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::fixes;
@@ -13,7 +13,7 @@ use fencepost_core::registry::{Registry, UnknownName};
 use fencepost_fixtures::variants::design::{Fix, is_part_of};
 
 use crate::bugs::Known;
-use crate::cause::{Case, Cause, Diagnosis, Lab, Limit, Repair, repaired};
+use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Limit, Repair, repaired};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {
@@ -51,7 +51,7 @@ pub(crate) struct Causes {
     /// Each cause with its violation, which has the rules of the causes before it.
     pub(crate) found: Vec<(Diagnosis, Case)>,
     /// The limit that ended the search for a further cause.
-    pub(crate) cut: Option<Cut>,
+    pub(crate) cut: Option<StopReason>,
 }
 
 impl Causes {
@@ -59,17 +59,17 @@ impl Causes {
     /// same property's violation under other rules.
     pub(crate) fn behind(
         first: Case,
-        lab: &Lab<'_>,
-        search: &dyn Fn(&Question) -> Result<Option<Case>, Cut>,
+        diagnoser: &Diagnoser<'_>,
+        search: &dyn Fn(&Question) -> Result<Option<Case>, StopReason>,
         goes_on: &dyn Fn(&Diagnosis, &Case) -> bool,
     ) -> Self {
         let own = first.question.clone();
         let (mut found, mut applied, mut next) = (Vec::new(), Vec::new(), Ok(Some(first)));
         while let Ok(Some(case)) = next {
-            let diagnosis = lab.diagnose(&case);
+            let diagnosis = diagnoser.diagnose(&case);
             let cause = &diagnosis.cause;
             // A known limit that appears only with a fix belongs to that fix.
-            let is_own = cause.limit().is_none() || lab.moved(&case, own.clone()).is_some();
+            let is_own = cause.limit().is_none() || diagnoser.moved(&case, own.clone()).is_some();
             let repair =
                 cause.repair().filter(|repair| !applied.contains(repair) && (!is_own || goes_on(&diagnosis, &case)));
             found.extend(is_own.then_some((diagnosis, case)));

@@ -11,7 +11,7 @@ use fencepost_core::registry::{Registry, Subject};
 use super::effects::idle_rule;
 use super::judge::Remark;
 use super::outcome::{Run, run_of};
-use crate::cause::{Case, Lab};
+use crate::cause::{Case, Diagnoser};
 use crate::route::{BugRun, Column, Comparison, NamedBug, Table};
 
 #[derive(Default)]
@@ -105,31 +105,31 @@ fn idle_change(tables: &[Table], runs: &[Run], limits: &Limits) -> Option<(Arc<d
 }
 
 /// True if the steps no longer violate their property with the fix, or if the bug has no fix to try.
-fn is_stopped(bug: &NamedBug, case: &Case, lab: &Lab<'_>) -> bool {
-    bug.fix.as_ref().is_none_or(|fix| !lab.survives(case, [fix]))
+fn is_stopped(bug: &NamedBug, case: &Case, diagnoser: &Diagnoser<'_>) -> bool {
+    bug.fix.as_ref().is_none_or(|fix| !diagnoser.survives(case, [fix]))
 }
 
 /// The bug's counterexample, if its fix stops that.
 fn on_own_steps(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
-    let (lab, subject, BugRun { property, path, .. }) = (Lab::quick(registry), &run.subject, &bug.shortest);
+    let (diagnoser, subject, BugRun { property, path, .. }) = (Diagnoser::quick(registry), &run.subject, &bug.shortest);
     let violation = || {
         let (_, _, shortest) = run.paths().find(|(_, id, _)| id == property)?;
         let script = subject.stored_script(path.as_ref().unwrap_or(shortest)).ok()?;
-        lab.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, &script)
+        diagnoser.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, &script)
     };
     let case = violation().ok_or("does not appear")?;
-    if is_stopped(bug, &case, &lab) { Ok(case) } else { Err("remains with its fix") }
+    if is_stopped(bug, &case, &diagnoser) { Ok(case) } else { Err("remains with its fix") }
 }
 
 /// A violation of the run that has the bug as its cause, and that its fix stops.
 fn within_own_bounds(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
-    let (lab, subject) = (Lab::quick(registry), run.subject.as_ref());
+    let (diagnoser, subject) = (Diagnoser::quick(registry), run.subject.as_ref());
     let BugRun { configuration, property, path } = &bug.shortest;
-    let mut found: Vec<_> = run.paths().filter_map(|(_, id, path)| lab.case_at(subject, path, id)).collect();
+    let mut found: Vec<_> = run.paths().filter_map(|(_, id, path)| diagnoser.case_at(subject, path, id)).collect();
     found.sort_by_key(|case| case.property_id() != property);
     let has_the_bug = |case: &&Case| {
         // A brief table names only the causes of its rows.
-        let diagnosis = run.causes.get(case.property_id()).cloned().unwrap_or_else(|| lab.diagnose(case));
+        let diagnosis = run.causes.get(case.property_id()).cloned().unwrap_or_else(|| diagnoser.diagnose(case));
         // The caller has seen the bug's fix stop these steps. For the bug's own property, that is enough unless they are
         // known to have another cause.
         if diagnosis.known().is_some() { bug.is_cause(&diagnosis) } else { case.property_id() == property }
@@ -138,12 +138,14 @@ fn within_own_bounds(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<C
     let hidden = || {
         let hiding = found.first().filter(|case| case.property_id() == property)?;
         let usual = match path {
-            Some(path) => lab.case_at(registry.resolve(configuration).ok()?.as_ref(), path, property),
-            None => lab.shortest(&Question::parse(configuration).ok()?, hiding.property, &lab.limits).ok()?,
+            Some(path) => diagnoser.case_at(registry.resolve(configuration).ok()?.as_ref(), path, property),
+            None => {
+                diagnoser.shortest(&Question::parse(configuration).ok()?, hiding.property, &diagnoser.limits).ok()?
+            }
         };
-        lab.moved(&usual?, hiding.question.clone())
+        diagnoser.moved(&usual?, hiding.question.clone())
     };
-    let is_fixed = |case: &Case| is_stopped(bug, case, &lab);
+    let is_fixed = |case: &Case| is_stopped(bug, case, &diagnoser);
     let shown =
         found.iter().filter(|case| is_fixed(case)).find(has_the_bug).cloned().or_else(|| hidden().filter(is_fixed));
     shown.ok_or(match found.iter().any(|case| case.property_id() == property) {

@@ -1,6 +1,6 @@
 //! A question passes only if each fault that the user switched on has occurred, and each of the user's rules took effect.
 
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question};
@@ -63,7 +63,7 @@ pub(super) fn idle_rule(
         Some(story) => story.differs(subject, baseline, limits),
         None if subject.state_space().is_some_and(|space| space.is_unlimited()) => {
             let sample = subject.with_walks(subject.name().to_owned(), Some(UNLIMITED_WALKS));
-            sample.differs_from(baseline, limits).and_then(|differs| differs.then_some(true).ok_or(Cut::States))
+            sample.differs_from(baseline, limits).and_then(|differs| differs.then_some(true).ok_or(StopReason::States))
         }
         None => {
             subject.differs_from(baseline, &Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() })

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Instant;
 
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Shortest;
 use fencepost_core::registry::{Registry, Subject};
@@ -23,7 +23,7 @@ pub(super) enum Remark {
     /// The run, or this key of the user's, tested nothing.
     Untested(Option<String>, String),
     /// A limit has ended an experiment that the verdict needs.
-    Cut(Cut, String),
+    Cut(StopReason, String),
 }
 
 #[derive(Default)]
@@ -114,7 +114,7 @@ impl Judge<'_> {
     }
 
     /// `start` is when the judging began, which can take searches of its own.
-    fn summary(&self, run: &Run, cut: Option<Cut>, differences: Vec<String>, start: Instant) -> Verdict {
+    fn summary(&self, run: &Run, cut: Option<StopReason>, differences: Vec<String>, start: Instant) -> Verdict {
         let (counted, found) = (run.counted(), cut.map_or(Answer::Holds, Answer::Cut));
         let is_known = run.row.is_some() || run.job.expects != Expects::Matrix || self.options.bless;
         let some_fail = counted.failed != 0 || run.row.as_ref().is_some_and(|row| !row.fails.is_empty());

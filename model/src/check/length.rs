@@ -3,7 +3,7 @@
 use fencepost_core::engine::limits::Silent;
 use fencepost_core::registry::{Registry, Subject};
 
-use crate::cause::Lab;
+use crate::cause::Diagnoser;
 use crate::matrix::Matrix;
 
 /// The length in the matrix. A row of random walks has only the shortest that they found.
@@ -16,7 +16,7 @@ pub(crate) fn recorded(matrix: &Matrix, configuration: &str, property: &str) -> 
 pub(crate) fn shortest(subject: &dyn Subject, property: &str, registry: &Registry) -> Option<usize> {
     let searched = || {
         let index = subject.find_property(property).ok().filter(|_| subject.walks().is_none())?;
-        let found = subject.shortest(index, &Lab::quick(registry).limits, &Silent);
+        let found = subject.shortest(index, &Diagnoser::quick(registry).limits, &Silent);
         Some(found.path.filter(|_| found.cut.is_none())?.steps())
     };
     recorded(&Matrix::embedded(subject.model()), subject.name(), property).or_else(searched)

@@ -2,8 +2,8 @@
 //!
 //! A time limit or Ctrl-C then leaves every question with its shallow violations, and a small question with its verdict.
 
-use fencepost_core::engine::facts::ones;
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::flags::ones;
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::runs::Shortest;
 
 use super::Options;
@@ -41,7 +41,7 @@ impl Results {
 
     /// True if a longer search could say more.
     pub(super) fn is_open(&self) -> bool {
-        matches!(self.cut(), Some(Cut::States | Cut::Memory))
+        matches!(self.cut(), Some(StopReason::States | StopReason::Memory))
     }
 
     /// Adds the shortest counterexamples that the short search before this one has found for properties other than `rows`.

@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use fencepost_core::engine::assertion::FailedAssertion;
 use fencepost_core::engine::keys::About;
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Counted;
 use fencepost_core::registry::custom::Custom;
@@ -74,7 +74,7 @@ impl Run {
         // A search that has not visited all states does not know which faults never occur.
         unviolated.iter_mut().filter(|_| ended_at_rows).for_each(|rest| rest.observed = None);
         let failed_assertion =
-            (results.cut() == Some(Cut::Panicked)).then(|| subject.failed_assertion(limits)).flatten();
+            (results.cut() == Some(StopReason::Panicked)).then(|| subject.failed_assertion(limits)).flatten();
         let (job, subject, (causes, judged, counterexample)) =
             (job.clone(), Arc::clone(&job.subject), Default::default());
         Self {
@@ -118,10 +118,10 @@ impl Run {
     /// Names the causes of these properties' violations. The experiments would meet a failed assertion again.
     pub(super) fn name_causes(&mut self, properties: u64, registry: &Registry) {
         let start = Instant::now();
-        let lab = Story::lab(self.telling.as_ref().map(|telling| &telling.story), registry);
+        let diagnoser = Story::diagnoser(self.telling.as_ref().map(|telling| &telling.story), registry);
         let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
         self.causes = wanted
-            .filter_map(|(_, id, path)| Some((id, lab.diagnose_path(self.subject.as_ref(), path, id)?)))
+            .filter_map(|(_, id, path)| Some((id, diagnoser.diagnose_path(self.subject.as_ref(), path, id)?)))
             .collect();
         self.results.seconds += start.elapsed().as_secs_f64();
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::PathBuf;
 
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::program;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question};
@@ -14,7 +14,7 @@ use super::causes::{Causes, is_among};
 use super::judge::Remark;
 use super::outcome::Run;
 use super::scope::{Standing, has_only_faults_to_test, idleness};
-use crate::cause::{Case, Diagnosis, Lab, Length};
+use crate::cause::{Case, Diagnoser, Diagnosis, Length};
 use crate::story::{Story, is_given};
 
 #[derive(Clone)]
@@ -100,16 +100,16 @@ impl OwnCheck {
     /// The first violation of a property under other rules. A story keeps to its steps.
     pub(crate) fn violation(
         &self,
-        lab: &Lab<'_>,
+        diagnoser: &Diagnoser<'_>,
         question: &Question,
         property: usize,
         limits: &Limits,
-    ) -> Result<Option<Case>, Cut> {
-        let Some(story) = &self.story else { return lab.shortest(question, property, limits) };
-        let Ok(Custom { subject, .. }) = lab.registry.customize(question) else { return Ok(None) };
+    ) -> Result<Option<Case>, StopReason> {
+        let Some(story) = &self.story else { return diagnoser.shortest(question, property, limits) };
+        let Ok(Custom { subject, .. }) = diagnoser.registry.customize(question) else { return Ok(None) };
         let played = story.play(subject.as_ref(), limits);
         match played.violations.get(&property) {
-            Some(run) => Ok(lab.case(question.clone(), property, &subject.script(&run.path))),
+            Some(run) => Ok(diagnoser.case(question.clone(), property, &subject.script(&run.path))),
             None => played.counted.cut.map_or(Ok(None), Err),
         }
     }
@@ -122,20 +122,21 @@ impl OwnCheck {
         registry: &Registry,
         limits: &Limits,
     ) -> Vec<Remark> {
-        let lab = Story::lab(self.story.as_ref(), registry);
+        let diagnoser = Story::diagnoser(self.story.as_ref(), registry);
         // A stored file can name what the experiments find on a bug's own example.
-        let experiments = Lab { uses_record: false, ..Story::lab(self.story.as_ref(), registry) };
+        let experiments = Diagnoser { uses_record: false, ..Story::diagnoser(self.story.as_ref(), registry) };
         let objection = |(property, id, path)| {
-            let (names, first) = (self.expected.causes.get(&property)?, lab.case_at(run.subject.as_ref(), path, id));
+            let (names, first) =
+                (self.expected.causes.get(&property)?, diagnoser.case_at(run.subject.as_ref(), path, id));
             let is_expected = |one: &Diagnosis, violation: &Case| is_among(names, &one.cause, violation);
-            let search = |question: &Question| self.violation(&lab, question, property, limits);
+            let search = |question: &Question| self.violation(&diagnoser, question, property, limits);
             let are_expected = |causes: &Causes| causes.found.iter().all(|(one, case)| is_expected(one, case));
-            let causes = |lab| Some(Causes::behind(first.clone()?, lab, &search, &is_expected));
+            let causes = |diagnoser| Some(Causes::behind(first.clone()?, diagnoser, &search, &is_expected));
             let accepted =
                 |own| if are_expected(&own) { own } else { causes(&experiments).filter(are_expected).unwrap_or(own) };
             let lead =
                 format!("{} may only fail because of {}, but", run.subject.property_title(id), names.join(" and "));
-            Some(match causes(&lab).map(accepted) {
+            Some(match causes(&diagnoser).map(accepted) {
                 None => Remark::Difference(format!("{lead} this protocol cannot name causes")),
                 Some(Causes { cut: Some(cut), .. }) => {
                     Remark::Cut(cut, format!("{lead} the search for other causes was cut short ({cut})"))

@@ -8,8 +8,8 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 
-use fencepost_core::engine::facts::ones;
-use fencepost_core::engine::limits::{Cut, Observer, Progress};
+use fencepost_core::engine::flags::ones;
+use fencepost_core::engine::limits::{Observer, Progress, StopReason};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::protocol::Tier;
 use fencepost_core::engine::runs::{Counted, Order, Shortest};
@@ -56,7 +56,7 @@ pub struct Results {
 impl Results {
     /// Returns the reason why a search of this configuration stopped early, if any did.
     #[must_use]
-    pub fn cut(&self) -> Option<Cut> {
+    pub fn cut(&self) -> Option<StopReason> {
         let runs = self.counted.iter().map(|counted| counted.cut).chain(self.shortest.values().map(|run| run.cut));
         let labels = self.smoke_labels.iter().chain(&self.full_labels).map(|labels| labels.cut);
         runs.chain(labels).flatten().next()
@@ -227,7 +227,7 @@ pub(super) fn execute_with(
     });
     // The limit applies to the whole process, so one search can end the others beside it. They then run alone.
     let shares_memory = has_rivals && open.len() > 1 && options.threads > 1;
-    let needs_room = |results: &Results| shares_memory && results.cut() == Some(Cut::Memory);
+    let needs_room = |results: &Results| shares_memory && results.cut() == Some(StopReason::Memory);
     side_by_side(open, options.threads, &|job, spare| job.search(method, options, whole, spare, &needs_room));
     for job in jobs.iter_mut().filter(|job| !job.is_over) {
         side_by_side(vec![job], options.threads, &|job, spare| job.search(method, options, whole, spare, &|_| false));
@@ -277,7 +277,7 @@ impl Job<'_> {
                 run(method.engine, options, whole, &Request { properties: u64::MAX, ..request }, &self.told);
             results.add_look(rows_alone);
         }
-        if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(Cut::Memory) {
+        if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(StopReason::Memory) {
             memory::release(&options.limits);
         }
         results.seconds = start.elapsed().as_secs_f64();

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use fencepost_core::engine::events::{Fault, Observed};
-use fencepost_core::engine::facts::Facts;
+use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::runs::Counted;
@@ -114,26 +114,26 @@ impl Unchecked {
 impl Unviolated {
     /// For a run of `subject` that has just ended. Returns `None` if it was cut short.
     pub(crate) fn of(subject: &dyn Subject, counted: &Counted) -> Option<Self> {
-        let facts = Facts { failed: counted.failed, applied: counted.applied };
+        let flags = PropertyFlags { failed: counted.failed, applied: counted.applied };
         let observed = || subject.observed();
-        counted.cut.is_none().then(|| Self::new(subject, facts, subject.walks().is_some()).with(subject, observed()))
+        counted.cut.is_none().then(|| Self::new(subject, flags, subject.walks().is_some()).with(subject, observed()))
     }
 
-    /// For the states of which `facts` are known, without the faults.
-    pub(crate) fn new(subject: &dyn Subject, facts: Facts, sampled: bool) -> Self {
+    /// For the states of which `flags` are known, without the faults.
+    pub(crate) fn new(subject: &dyn Subject, flags: PropertyFlags, sampled: bool) -> Self {
         let properties = subject.properties();
         let ids = |bits: u64| -> Vec<_> {
-            let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !facts.failed & (1 << index) != 0);
+            let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !flags.failed & (1 << index) != 0);
             chosen.map(|(_, property)| property.id).collect()
         };
-        let left = (properties.len()..).zip(subject.conditions()).filter(|(bit, _)| facts.applied >> bit & 1 == 1);
+        let left = (properties.len()..).zip(subject.conditions()).filter(|(bit, _)| flags.applied >> bit & 1 == 1);
         let unchecked = left.map(|(_, condition)| Unchecked {
             when: condition.outside,
             properties: ids(u64::MAX).into_iter().filter(|id| condition.properties.contains(id)).collect(),
         });
         Self {
-            exercised: ids(facts.applied),
-            not_exercised: ids(!facts.applied),
+            exercised: ids(flags.applied),
+            not_exercised: ids(!flags.applied),
             unchecked: unchecked.filter(|unchecked| !unchecked.properties.is_empty()).collect(),
             sampled,
             impossible: Vec::new(),

@@ -10,7 +10,7 @@ use fencepost_core::engine::distributed::fingerprint::{Fingerprint, Width};
 use fencepost_core::engine::distributed::meet::Common;
 use fencepost_core::engine::distributed::settle::Explored;
 use fencepost_core::engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
-use fencepost_core::engine::limits::{Cut, Progress};
+use fencepost_core::engine::limits::{Progress, StopReason};
 use fencepost_core::engine::runs::{Cost, Counted, Shortest};
 
 use super::Options;
@@ -84,7 +84,7 @@ pub(super) fn execute(
     let mut cut = ran.cut;
     for item in &items[ran.done.len()..] {
         // Only the first unfinished item had started, so only it has progress.
-        let (why, progress) = cut.unwrap_or((Cut::Interrupted, Progress::default()));
+        let (why, progress) = cut.unwrap_or((StopReason::Interrupted, Progress::default()));
         cut = Some((why, Progress::default()));
         results.push(cut_short(item, options, why, progress, told.violated.take()));
     }
@@ -97,7 +97,7 @@ pub(super) fn execute(
 }
 
 /// Keeps the violations in `failed`. They have no paths, because only a finished search can rebuild those.
-fn cut_short(item: &Item, options: &Options, why: Cut, progress: Progress, failed: u64) -> Results {
+fn cut_short(item: &Item, options: &Options, why: StopReason, progress: Progress, failed: u64) -> Results {
     let (cut, cost) = (Some(why), Cost::default());
     let counted = Counted { progress, failed, applied: 0, ignored: None, cut, cost };
     if failed == 0 {

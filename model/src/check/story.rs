@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::program;
 use fencepost_core::engine::runs::Shortest;
 use fencepost_core::registry::{Registry, Subject};
@@ -69,7 +69,7 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Te
     let is_expected = |index: &usize| check.expected.verdicts.get(index).is_some_and(|one| one.is_failure());
     // A limit leaves the story undecided, unless it has already failed.
     if limit.is_some() && played.violations.keys().all(is_expected) {
-        counted.cut = counted.cut.or(Some(Cut::States));
+        counted.cut = counted.cut.or(Some(StopReason::States));
     }
     let run = |property| Shortest {
         path: Some(played.violations[&property].path.clone()),
@@ -177,16 +177,17 @@ impl Telling {
         new.sort_by_key(|index| harm_rank(story.protocol, properties[*index].id));
         let violated: Vec<_> = new.iter().map(|index| subject.property_name(properties[*index].id)).collect();
         // The experiments that name a cause would meet a failed assertion again.
-        let first = new.first().filter(|_| played.counted.cut != Some(Cut::Panicked));
-        let lab = Story::lab(Some(story), registry);
-        let cause = first.and_then(|at| lab.diagnose_path(subject, &played.violations[at].path, properties[*at].id));
+        let first = new.first().filter(|_| played.counted.cut != Some(StopReason::Panicked));
+        let diagnoser = Story::diagnoser(Some(story), registry);
+        let cause =
+            first.and_then(|at| diagnoser.diagnose_path(subject, &played.violations[at].path, properties[*at].id));
         let (Words { name, flag, with, passes }, states) = (words, limits.states.unwrap_or_default());
         let escapes = self.impossible.as_ref().filter(|one| played.calm.starts.len() >= one.step);
         let text = match (&violated[..], escapes, played.counted.cut) {
             ([only], ..) => format!("{with}, {only} would be violated."),
             ([first, rest @ ..], ..) => format!("{with}, {first} would be violated, and also {}.", rest.join(", ")),
             (_, Some(Impossible { step, .. }), _) => format!("{with}, step {step} can happen."),
-            (.., Some(Cut::States)) => format!(
+            (.., Some(StopReason::States)) => format!(
                 "{with}, the search is too large: its first {states} states have no new violation. To go on, add {flag}."
             ),
             (.., Some(cut)) => format!("{with}, the search was cut short ({cut})."),
@@ -200,7 +201,7 @@ impl Telling {
             .first()
             .map(|first| format!("{} show {} {flag} --violates {first}{limit}", program(), self.arguments));
         let complete = played.counted.cut.is_none() && played.blocked.is_none();
-        let is_large = played.counted.cut.is_some_and(|cut| cut != Cut::Panicked);
+        let is_large = played.counted.cut.is_some_and(|cut| cut != StopReason::Panicked);
         let is_undecided = is_large && violated.is_empty() && escapes.is_none();
         Variation { name, violated, complete, text, command, cause, is_undecided }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::registry::Entry;
 use fencepost_fixtures::program::ledger::{Cause, Ledger};
@@ -26,7 +26,7 @@ pub enum Answer {
     /// The property is violated, and the shortest counterexample has this many steps.
     FailsIn(u64),
     /// The search stopped early, so the result is not known.
-    Cut(Cut),
+    Cut(StopReason),
     /// The matrix has no row for the configuration.
     Unknown,
 }

@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use clap::Args;
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 
 use super::gallery::Questions;
-use crate::cause::Lab;
+use crate::cause::Diagnoser;
 use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::OwnPages;
@@ -171,9 +171,9 @@ impl Arguments {
         }
         let LimitArgs { time_limit, state_limit, memory_limit } = self.limits;
         let limits = [
-            (Cut::Time, "time", time_limit),
-            (Cut::States, "state", state_limit),
-            (Cut::Memory, "memory", Some(memory_limit)),
+            (StopReason::Time, "time", time_limit),
+            (StopReason::States, "state", state_limit),
+            (StopReason::Memory, "memory", Some(memory_limit)),
         ];
         let limits =
             limits.into_iter().filter_map(|(cut, name, value)| Some((cut, format!("--{name}-limit={}", value?))));
@@ -222,7 +222,7 @@ impl Arguments {
 /// Creates the page of the view's violation, and gives the view its title.
 fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
     let property = view.subject.find_property(view.property.as_ref()?).ok()?;
-    let cause = Lab::quick(registry).diagnose_path(view.subject.as_ref(), &view.path, view.property.as_ref()?);
+    let cause = Diagnoser::quick(registry).diagnose_path(view.subject.as_ref(), &view.path, view.property.as_ref()?);
     let page = Counterexample::own(&view.subject, property, view.path.clone(), cause).titled(view.title.as_deref());
     view.title = Some(page.title.clone());
     Some(page)

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use std::{fs, io};
 
 use clap::Args;
-use fencepost_core::engine::facts::ones;
+use fencepost_core::engine::flags::ones;
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{Registry, Subject, UnknownName, matches};
 use fencepost_fixtures::program::{OutputFolder, counted};
 
-use crate::cause::{Lab, harm_rank};
+use crate::cause::{Diagnoser, harm_rank};
 use crate::check::own::OwnCheck;
 use crate::check::scope::Unviolated;
 use crate::error::CliError;
@@ -248,7 +248,8 @@ impl<'a> Questions<'a> {
         warnings.chain(undecided.clone()).for_each(|warning| warn(&warning));
         let page = |(index, path): (usize, Indices)| {
             let has_time = self.limits.stopped().is_none();
-            let cause = has_time.then(|| Lab::quick(self.registry).diagnose_path(subject, &path, properties[index].id));
+            let cause =
+                has_time.then(|| Diagnoser::quick(self.registry).diagnose_path(subject, &path, properties[index].id));
             let mut page = Counterexample::own(shared, index, path, cause.flatten());
             page.notes.extend(undecided.clone());
             page.notes.extend((!has_time).then(|| "No time was left to name the cause.".to_owned()));

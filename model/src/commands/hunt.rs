@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::key_and_value;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion};
@@ -127,7 +127,7 @@ impl Arguments {
         print(report::result(&outcomes))?;
         let mut ledger = ledger_of(&outcomes);
         // Without an effort, the time limit is the hunt's normal end.
-        if let Some(cut) = cut.filter(|cut| *cut != Cut::Time || self.effort.is_some()) {
+        if let Some(cut) = cut.filter(|cut| *cut != StopReason::Time || self.effort.is_some()) {
             warn(&format!("the checks of --save were cut short ({cut})"));
             ledger.mark(Cause::Lost);
         }

@@ -5,14 +5,14 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
-use fencepost_core::engine::facts::Facts;
+use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 
 use crate::bugs::Known;
-use crate::cause::{Lab, Length, Mistake, Told};
+use crate::cause::{Diagnoser, Length, Mistake, Told};
 use crate::check::length;
 use crate::check::scope::Unviolated;
 use crate::error::CliError;
@@ -261,7 +261,8 @@ impl Arguments {
         let (subject, property) = (shared.as_ref(), claim.map(|claim| claim.id));
         Ok(match self.format {
             Format::Text => {
-                let mistake = property.and_then(|property| mistake(&Lab::quick(registry), subject, path, property));
+                let mistake =
+                    property.and_then(|property| mistake(&Diagnoser::quick(registry), subject, path, property));
                 steps::text(subject, path, claim, self.detail(), mistake.as_ref(), &[]).map_err(RenderError::Path)?
             }
             Format::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
@@ -305,8 +306,8 @@ impl Arguments {
         }
         print(match self.format {
             Format::Text => {
-                let lab = Story::lab(chosen.story.as_ref(), registry);
-                let mistake = property.and_then(|property| mistake(&lab, subject, path, property));
+                let diagnoser = Story::diagnoser(chosen.story.as_ref(), registry);
+                let mistake = property.and_then(|property| mistake(&diagnoser, subject, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
                 // In a story, and in the steps that the user has typed, the length is that of the told run.
                 let is_told = !self.steps.has_path() && (chosen.story.is_some() || !self.steps.is_empty());
@@ -353,11 +354,11 @@ fn page(chosen: &Scenario, registry: &Registry) -> Result<String, CliError> {
 }
 
 /// Where the design errs on a path that violates `property`, as the path's page says it.
-fn mistake(lab: &Lab<'_>, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Mistake> {
+fn mistake(diagnoser: &Diagnoser<'_>, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Mistake> {
     let timeline =
         subject.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some())?;
-    let cause = lab.diagnose_path(subject, path, property);
-    Some(mistake_in(lab.registry, Told { subject, path, property, timeline: &timeline }, cause.as_ref()))
+    let cause = diagnoser.diagnose_path(subject, path, property);
+    Some(mistake_in(diagnoser.registry, Told { subject, path, property, timeline: &timeline }, cause.as_ref()))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
@@ -379,11 +380,12 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
     let failing: Vec<_> = subject.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
     let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
-    let (lab, question) = (Lab::quick(registry), Question::parse(name)?);
+    let (diagnoser, question) = (Diagnoser::quick(registry), Question::parse(name)?);
     for property in &failing {
         // A violation that a short search does not reach gets its cause from `--violates`.
-        let found = lab.shortest(&question, subject.find_property(property.id)?, &lab.limits).ok().flatten();
-        let cause = found.and_then(|violation| lab.diagnose(&violation).words(Length::Short));
+        let found =
+            diagnoser.shortest(&question, subject.find_property(property.id)?, &diagnoser.limits).ok().flatten();
+        let cause = found.and_then(|violation| diagnoser.diagnose(&violation).words(Length::Short));
         let cause = cause.map(|words| format!(", {words}")).unwrap_or_default();
         let _ = writeln!(text, "  {}: {} steps{cause}", subject.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);
@@ -395,12 +397,12 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
 
 /// A row of the matrix records neither the faults that occurred nor the conditions that its run left.
 fn stored_scope(subject: &dyn Subject, row: &Row) -> String {
-    let mut facts = Facts::default();
+    let mut flags = PropertyFlags::default();
     for (index, property) in subject.properties().iter().enumerate() {
-        facts.failed |= u64::from(row.fails.contains_key(property.id)) << index;
-        facts.applied |= u64::from(!row.vacuous.iter().any(|id| id == property.id)) << index;
+        flags.failed |= u64::from(row.fails.contains_key(property.id)) << index;
+        flags.applied |= u64::from(!row.vacuous.iter().any(|id| id == property.id)) << index;
     }
-    let rest = Unviolated::new(subject, facts, subject.walks().is_some());
+    let rest = Unviolated::new(subject, flags, subject.walks().is_some());
     let (program, name) = (program(), subject.name());
     scope::gaps(subject, &rest)
         + &format!(

@@ -18,7 +18,7 @@ use super::catalogue::{Counterexample, Group, Sides};
 use super::own::PlainRun;
 use super::{index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Diagnosis, Fix, Lab, Length, Told};
+use crate::cause::{Diagnoser, Diagnosis, Fix, Length, Told};
 use crate::check::scope::{Standing, Unviolated};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
@@ -143,13 +143,13 @@ impl<'a> Pages<'a> {
         let timeline = subject.timeline(&path).ok_or_else(unfit)?;
         let verdict = timeline.verdict(property).ok_or_else(unfit)?;
         let told = Told { subject: subject.as_ref(), path: &path, property, timeline: &timeline };
-        let stored = || Lab::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
+        let stored = || Diagnoser::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
         let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
         let mut mistake = mistake_in(self.1, told, cause.as_ref());
         let (mut heading, mut sides) = (mistake.heading(), Sides { own: "without the fix", other: "with the fix" });
         if let Some((other, words)) = &entry.compared {
             let (script, lead) = (subject.script(&path), words.other.replacen('w', "W", 1));
-            let (repeated, outcome) = (other.repeated(&script), Some((Arc::clone(other), other.facts_after(&script))));
+            let (repeated, outcome) = (other.repeated(&script), Some((Arc::clone(other), other.flags_after(&script))));
             mistake.step = timeline.fork(&repeated, property).ok_or_else(unfit)?;
             (mistake.why, mistake.instead) =
                 (timeline.contrast(&repeated, &lead, mistake.step).unwrap_or_default(), None);
@@ -170,8 +170,8 @@ impl<'a> Pages<'a> {
             context! { is_fixed => true, harms, sheet => Serde(sheet) }
         }));
         let fixed = fix.map(|fix| {
-            let standing = |(subject, facts): &(Arc<dyn Subject>, _)| {
-                Unviolated::new(subject.as_ref(), *facts, false).standing(property)
+            let standing = |(subject, flags): &(Arc<dyn Subject>, _)| {
+                Unviolated::new(subject.as_ref(), *flags, false).standing(property)
             };
             let unchecked = match fix.outcome.as_ref().map(standing) {
                 Some(Standing::Conditional(when) | Standing::NotChecked(when)) => Some(when),
@@ -214,8 +214,8 @@ impl<'a> Pages<'a> {
                 let base = Name { variant: "fixed", mutant: None, ..Name::of(&question.base) }.to_string();
                 question = Question { base, rules: Vec::new(), ..question };
             }
-            let lab = Lab::quick(self.1);
-            Some(lab.diagnose(&lab.case(
+            let diagnoser = Diagnoser::quick(self.1);
+            Some(diagnoser.diagnose(&diagnoser.case(
                 question,
                 told.subject.find_property(id).ok()?,
                 &told.subject.script(told.path),

@@ -8,7 +8,7 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::facts::Facts;
+use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::registry::{Property, Subject};
@@ -128,8 +128,8 @@ impl View {
         );
         let mut properties = self.subject.properties();
         properties.sort_by_key(|property| !violated.contains(property));
-        let facts = Facts { failed: 0, ..self.subject.facts_after(&self.subject.script(path)) };
-        let rest = Unviolated::new(self.subject.as_ref(), facts, false);
+        let flags = PropertyFlags { failed: 0, ..self.subject.flags_after(&self.subject.script(path)) };
+        let rest = Unviolated::new(self.subject.as_ref(), flags, false);
         let entry = |property: &Property| {
             let title = self.subject.property_title(property.id);
             if violated.contains(property) {

@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::catalogue::{Counterexample, Sides};
 use super::own::{OwnPages, PlainRun};
-use crate::cause::Lab;
+use crate::cause::Diagnoser;
 use crate::hunt::baseline::Effect;
 
 const MAX_MIB: u64 = 64;
@@ -71,7 +71,7 @@ impl OwnPages {
                     format!("its path no longer violates {id} in {}; write the report again", subject.name()).into()
                 );
             }
-            let cause = has_time().then(|| Lab::quick(registry).diagnose_path(subject.as_ref(), &path, id));
+            let cause = has_time().then(|| Diagnoser::quick(registry).diagnose_path(subject.as_ref(), &path, id));
             let mut page = Counterexample::of_steps(&subject, &path, id, None, cause.flatten());
             if let Some((other, sides)) = verdict.other_configuration.zip(sides) {
                 if Name::of(&other).protocol != Name::of(subject.name()).protocol {

@@ -10,7 +10,7 @@ use std::process::ChildStdin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::limits::{Cut, Limits, Progress};
+use fencepost_core::engine::limits::{Limits, Progress, StopReason};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::Subject;
 use indicatif::HumanCount;
@@ -24,7 +24,7 @@ use crate::check::scope::{Standing, Unviolated};
 use crate::matrix::Matrix;
 
 /// The flag that sets each limit, with its value.
-pub(crate) type LimitFlags = Vec<(Cut, String)>;
+pub(crate) type LimitFlags = Vec<(StopReason, String)>;
 
 #[derive(Serialize, Deserialize)]
 enum Event {
@@ -37,7 +37,7 @@ enum Event {
 enum End {
     /// The result in sentences, and the [`doubt`] about each unviolated property.
     Complete(String, BTreeMap<String, Option<String>>),
-    Cut(Cut),
+    Cut(StopReason),
     /// The process ended without a result, with this exit status.
     Died(String),
 }
@@ -145,7 +145,7 @@ impl Found {
         let seconds = time.as_secs_f64();
         let how = match end {
             End::Complete(sentences, _) => return format!("Done in {seconds:.1} s. {sentences}"),
-            End::Cut(Cut::Interrupted) => "You stopped the search".to_owned(),
+            End::Cut(StopReason::Interrupted) => "You stopped the search".to_owned(),
             End::Cut(cut) => match self.limits.iter().find(|(limit, _)| limit == cut) {
                 Some((_, flag)) => format!("The {cut} ({}) ended the search", flag.replace('=', " ")),
                 None => format!("The search ended because {cut}"),
@@ -157,7 +157,7 @@ impl Found {
 
     /// Ends a search that still runs.
     pub(super) fn stop(&mut self) {
-        self.finish(End::Cut(Cut::Interrupted));
+        self.finish(End::Cut(StopReason::Interrupted));
     }
 
     fn finish(&mut self, end: End) {

@@ -70,7 +70,7 @@ impl Hunt<'_> {
     /// those settings of `other` that its own hunt would try.
     fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, Custom)> {
         let mut bounds = Change::between(&self.general, &case.custom);
-        let is_foreign = |key: &String| other.lab.pinned.contains(key) && !self.lab.pinned.contains(key);
+        let is_foreign = |key: &String| other.diagnoser.pinned.contains(key) && !self.diagnoser.pinned.contains(key);
         bounds.0.retain(|pair| !is_foreign(&pair.0) || self.plan.has(pair));
         let is_equal = |(_, own): &(Question, Custom)| Change::between(&case.custom, own).0.is_empty();
         let equal = self.within(bounds.clone()).filter(is_equal);
@@ -84,8 +84,8 @@ impl Hunt<'_> {
     /// If the steps violate the property in the user's design, but not in its baseline, returns them in that design.
     pub(super) fn beyond_baseline(&self, case: &Case) -> Option<Case> {
         let mut there = self.baseline.as_ref()?.counterparts(self, case).into_iter();
-        there.all(|(question, _)| self.lab.moved(case, question).is_none()).then_some(())?;
-        self.lab.moved(case, self.own(&case.question))
+        there.all(|(question, _)| self.diagnoser.moved(case, question).is_none()).then_some(())?;
+        self.diagnoser.moved(case, self.own(&case.question))
     }
 
     /// Shrinks a result of [`Self::beyond_baseline`], and returns it with its cause if the change adds it.
@@ -93,18 +93,18 @@ impl Hunt<'_> {
         // A long walk can fail to repeat because of steps that have nothing to do with its violation.
         let model = &case.custom.subject;
         let script = model.shortened(&model.script(&case.path), case.property);
-        let short = self.beyond_baseline(&self.lab.case(case.question.clone(), case.property, &script)?)?;
-        let (cause, least) = self.lab.lowered_with_cause(&short);
-        let compared = self.baseline.as_ref()?.compared(self, (&cause, &least), Effect::Added, &self.lab.limits);
+        let short = self.beyond_baseline(&self.diagnoser.case(case.question.clone(), case.property, &script)?)?;
+        let (cause, least) = self.diagnoser.lowered_with_cause(&short);
+        let compared = self.baseline.as_ref()?.compared(self, (&cause, &least), Effect::Added, &self.diagnoser.limits);
         (compared.effect == Effect::Added).then_some((cause, least, compared))
     }
 
     /// Gives each entry its comparison, and returns those of the baseline that the design may not have.
     pub(super) fn compare_with(&self, baseline: &Self) -> Vec<Entry> {
-        let longer = Limits { states: Some(LAST_STATES), ..self.lab.limits.clone() };
+        let longer = Limits { states: Some(LAST_STATES), ..self.diagnoser.limits.clone() };
         let compared = |entry: &Entry, (own, other): (&Self, &Self), if_absent| {
             let run = |limits| other.compared(own, (entry.cause(), &entry.case), if_absent, limits);
-            Some(run(&self.lab.limits))
+            Some(run(&self.diagnoser.limits))
                 .filter(|one| !matches!(one.presence, Presence::NotFound(CUT)))
                 .unwrap_or_else(|| run(&longer))
         };
@@ -112,7 +112,7 @@ impl Hunt<'_> {
         for entry in baseline.entries().into_iter().filter(|entry| self.shown(&entry.name()).is_none()) {
             match compared(&entry, (baseline, self), Effect::Fixed) {
                 Compared { presence: Presence::Same(case) | Presence::Elsewhere { case, .. }, .. } => {
-                    let diagnosis = self.lab.diagnose(&case);
+                    let diagnosis = self.diagnoser.diagnose(&case);
                     self.record(Entry { diagnosis, case, ..entry });
                 }
                 compared => fixed.push(Entry { compared: Some(compared), ..entry }),
@@ -123,7 +123,7 @@ impl Hunt<'_> {
             let compared = compared(entry, (self, baseline), Effect::Added);
             // If the change also permits the steps of one of the baseline's bugs, that bug's fix no longer stops them.
             if let (Presence::Same(there), Cause::Several) = (&compared.presence, entry.cause())
-                && let Some(known) = Some(baseline.lab.diagnose(there)).filter(|one| !one.cause.is_new())
+                && let Some(known) = Some(baseline.diagnoser.diagnose(there)).filter(|one| !one.cause.is_new())
             {
                 entry.diagnosis = known;
             }
@@ -165,11 +165,11 @@ impl Hunt<'_> {
 
     /// Repeats the steps here, then searches their bounds, and then looks for the cause in other bounds.
     fn presence(&self, cause: &Cause, case: &Case, counterparts: &[(Question, Custom)], limits: &Limits) -> Presence {
-        if let Some(same) = counterparts.iter().find_map(|(question, _)| self.lab.moved(case, question.clone())) {
+        if let Some(same) = counterparts.iter().find_map(|(question, _)| self.diagnoser.moved(case, question.clone())) {
             return Presence::Same(same);
         }
         let name_with =
-            |question: &Question| Some(self.lab.registry.customize(question).ok()?.subject.name().to_owned());
+            |question: &Question| Some(self.diagnoser.registry.customize(question).ok()?.subject.name().to_owned());
         let own = self.own(&case.question);
         if cause.repair().is_some_and(|fix| name_with(&repaired(&own, [&fix])) == name_with(&own)) {
             return Presence::Absent;
@@ -183,15 +183,15 @@ impl Hunt<'_> {
             return searched.map_or_else(Presence::NotFound, |_| Presence::Absent);
         };
         // Events alone can match a new bug too, so the cause's fix must confirm them, unless only settings differ.
-        let is_stopped = cause.repair().is_some_and(|fix| !self.lab.survives(case, [&fix]));
-        if is_stopped || self.lab.moved(case, own.clone()).is_some() {
+        let is_stopped = cause.repair().is_some_and(|fix| !self.diagnoser.survives(case, [&fix]));
+        if is_stopped || self.diagnoser.moved(case, own.clone()).is_some() {
             return Presence::Elsewhere { case: elsewhere, is_earlier: searched.is_ok() };
         }
         let script = case.custom.subject.script(&case.path);
         let mut properties = 0..case.custom.subject.properties().len();
         match searched {
             Err(doubt) => Presence::Undecided(doubt),
-            Ok(_) if properties.any(|property| self.lab.case(own.clone(), property, &script).is_some()) => {
+            Ok(_) if properties.any(|property| self.diagnoser.case(own.clone(), property, &script).is_some()) => {
                 Presence::Undecided("these steps end in another violation there, and other bounds have this cause")
             }
             Ok(_) => Presence::Absent,
@@ -210,10 +210,10 @@ impl Hunt<'_> {
             return Err("no search finds endless work");
         }
         let (own, mut applied) = (question.clone(), Vec::new());
-        while let Some(found) = self.lab.shortest(&question, case.property, limits).map_err(|_| CUT)? {
-            let other = self.lab.diagnose(&found).cause;
+        while let Some(found) = self.diagnoser.shortest(&question, case.property, limits).map_err(|_| CUT)? {
+            let other = self.diagnoser.diagnose(&found).cause;
             if name(&other, &found) == name(cause, case) {
-                return if applied.is_empty() { Some(found) } else { self.lab.moved(&found, own) }
+                return if applied.is_empty() { Some(found) } else { self.diagnoser.moved(&found, own) }
                     .map(Some)
                     .ok_or(HIDDEN);
             }
@@ -237,11 +237,11 @@ impl Hunt<'_> {
             let mut questions = pinned.chain([Question { bounds: bounds.0, ..self.question.clone() }]);
             let properties = [&[stored.property], &harms[..]].concat();
             let case = |question: &Question, property: &usize| {
-                self.lab.case(question.clone(), *property, stored.script.as_ref()?)
+                self.diagnoser.case(question.clone(), *property, stored.script.as_ref()?)
             };
             questions.find_map(|question| properties.iter().find_map(|property| case(&question, property)))
         });
-        let has_cause = |other: &Case| cause.repair().is_none_or(|fix| !self.lab.survives(other, [&fix]));
+        let has_cause = |other: &Case| cause.repair().is_none_or(|fix| !self.diagnoser.survives(other, [&fix]));
         self.shown(&own).map(|entry| entry.case).or_else(|| replayed.find(has_cause))
     }
 }

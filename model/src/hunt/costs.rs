@@ -27,12 +27,12 @@ impl Hunt<'_> {
         let baseline = self.baseline.as_ref()?;
         let most = usize::try_from(MOST_STATES.min(STATES_PER_SECOND.saturating_mul(length.as_secs().max(1)))).ok()?;
         let is_added = |name| entries.iter().any(|entry| entry.is_added() && entry.properties.contains(&name));
-        self.plan.compared.iter().take_while(|_| self.lab.limits.stopped().is_none()).find_map(|bounds| {
+        self.plan.compared.iter().take_while(|_| self.diagnoser.limits.stopped().is_none()).find_map(|bounds| {
             let named = Question::parse(&format!("{}/fixed/{bounds}", self.design.protocol)).ok()?;
             let (question, own) =
-                self.within(Change::between(&self.general, &self.lab.registry.customize(&named).ok()?))?;
+                self.within(Change::between(&self.general, &self.diagnoser.registry.customize(&named).ok()?))?;
             // Both sides have the user's settings, because only equal bounds have the same events.
-            let other = self.lab.registry.customize(&baseline.own(&question)).ok()?;
+            let other = self.diagnoser.registry.customize(&baseline.own(&question)).ok()?;
             (other.subject.name() != own.subject.name()).then_some(())?;
             let harmful = compare(&other.subject.graph(most)?, &own.subject.graph(most)?).err()?;
             let is_listed = matches!(harmful.harm, Harm::Violates(name) if is_added(name));

@@ -5,8 +5,8 @@ use std::fmt;
 use std::time::Duration;
 
 use fencepost_core::engine::events::Observed;
-use fencepost_core::engine::facts::{Facts, ones};
 use fencepost_core::engine::fair;
+use fencepost_core::engine::flags::{PropertyFlags, ones};
 use fencepost_core::engine::keys::text;
 use fencepost_core::registry::custom::Custom;
 use indexmap::IndexMap;
@@ -35,8 +35,8 @@ pub(super) struct Tally {
     /// The indices of the plan's faults that some search had.
     enabled: BTreeSet<usize>,
     /// The violations, preconditions and left conditions of all searches.
-    facts: Facts,
-    /// The number of properties in the design, whose bits `facts` has. Other bounds can add an optional one.
+    flags: PropertyFlags,
+    /// The number of properties in the design, whose bits `flags` has. Other bounds can add an optional one.
     properties: usize,
     /// The ids of the properties that some search exercised.
     checked: BTreeSet<&'static str>,
@@ -66,7 +66,7 @@ pub(super) struct StoredPaths {
     pub(super) unfit: usize,
 }
 
-/// Converts the bits of [`Facts`] between two numbers of properties. The conditions follow the properties.
+/// Converts the bits of [`PropertyFlags`] between two numbers of properties. The conditions follow the properties.
 fn converted(bits: u64, from: usize, to: usize) -> u64 {
     bits & ((1 << from.min(to)) - 1) | bits >> from << to
 }
@@ -87,15 +87,15 @@ impl Tally {
     /// Adds a stored path that still leads to its violation.
     pub(super) fn note_stored(&mut self, case: &Case) {
         self.stored.violating += 1;
-        self.note(&case.custom, Facts { failed: 1 << case.property, applied: 0 });
+        self.note(&case.custom, PropertyFlags { failed: 1 << case.property, applied: 0 });
     }
 
     /// Adds a search or a sample that has just ended.
-    pub(super) fn note(&mut self, custom: &Custom, facts: Facts) {
+    pub(super) fn note(&mut self, custom: &Custom, flags: PropertyFlags) {
         let properties = custom.subject.properties();
-        self.facts.failed |= converted(facts.failed, properties.len(), self.properties);
-        self.facts.applied |= converted(facts.applied, properties.len(), self.properties);
-        self.checked.extend(ones(facts.failed | facts.applied).filter_map(|index| Some(properties.get(index)?.id)));
+        self.flags.failed |= converted(flags.failed, properties.len(), self.properties);
+        self.flags.applied |= converted(flags.applied, properties.len(), self.properties);
+        self.checked.extend(ones(flags.failed | flags.applied).filter_map(|index| Some(properties.get(index)?.id)));
         let first = || custom.bounds.iter().map(|key| (key.name.clone(), key.value.clone())).collect();
         self.constant.get_or_insert_with(first).retain(|key, value| custom.bound(key).as_ref() == Some(value));
         let seen = observed(custom);
@@ -110,12 +110,12 @@ impl Tally {
     pub(super) fn note_permitted(&mut self, searched: &Custom, design: &Custom, when: &str) {
         let bits = (searched.subject.properties().len()..).zip(design.subject.conditions());
         let applied = bits.filter(|(_, condition)| condition.outside == when).map(|(bit, _)| 1 << bit).sum();
-        self.note(searched, Facts { failed: 0, applied });
+        self.note(searched, PropertyFlags { failed: 0, applied });
     }
 
     /// The preconditions that no state has met yet, and the conditions that none has left.
     pub(super) fn unmet(&self, custom: &Custom) -> u64 {
-        !converted(self.facts.applied, self.properties, custom.subject.properties().len())
+        !converted(self.flags.applied, self.properties, custom.subject.properties().len())
     }
 
     pub(super) fn exhaust(&mut self, custom: &Custom, Searched { counted, time, skipped, .. }: &Searched) {
@@ -193,7 +193,7 @@ pub(super) struct Size {
 impl Coverage {
     pub(super) fn new(hunt: &Hunt<'_>, ladder: &Ladder, tally: &Tally) -> Self {
         let (plan, subject, seen) = (&hunt.plan, hunt.design.subject.as_ref(), &tally.observed);
-        let mut rest = Unviolated::new(subject, tally.facts, true).with(subject, Some(seen.clone()));
+        let mut rest = Unviolated::new(subject, tally.flags, true).with(subject, Some(seen.clone()));
         rest.skip(subject, tally.skipped);
         let occurred = seen.words(&|fault| seen.has(fault));
         let size = |(index, size): (usize, &Change)| {
@@ -239,12 +239,12 @@ impl Coverage {
             Some(format!("{}={}", key.name, text(value)))
         });
         // Only some configurations have an optional property.
-        let of_model = hunt.lab.registry.protocols.iter().filter(|entry| entry.name == hunt.design.protocol);
+        let of_model = hunt.diagnoser.registry.protocols.iter().filter(|entry| entry.name == hunt.design.protocol);
         let all = of_model.flat_map(|entry| &entry.subjects).map(|one| &**one).chain([subject]);
         let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(subject);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
         let goals = (hunt.design.subject.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
-        let is_pinned = |key: &str| hunt.lab.pinned.iter().any(|pinned| pinned == key);
+        let is_pinned = |key: &str| hunt.diagnoser.pinned.iter().any(|pinned| pinned == key);
         let is_accepted = |key: &str| {
             let mut keys = hunt.design.bounds.iter().filter(|own| own.name == key);
             keys.any(|key| hunt.options.untested.iter().any(|name| key.is_named(name)))

@@ -11,7 +11,7 @@ use fencepost_core::engine::script::Likeness;
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::custom::{Custom, Question};
 
-use crate::cause::{Case, Lab};
+use crate::cause::{Case, Diagnoser};
 
 /// The number of steps in all attempts for one path under one question.
 const STEPS: u32 = 60_000;
@@ -27,14 +27,15 @@ const SETTLES: &str = "settles";
 /// The same violation under `question`, if that lowers none of its bounds and a variation of its steps leads there.
 ///
 /// It may raise the budgets that are not pinned: a longer retention needs more time, and a further replica more outages.
-pub(super) fn enlarged(lab: &Lab<'_>, small: &Case, question: &Question) -> Option<Case> {
-    let large = lab.registry.customize(question).ok()?;
+pub(super) fn enlarged(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
+    let large = diagnoser.registry.customize(question).ok()?;
     let is_lower =
         |(old, new): (&About, &About)| numbers(old).into_iter().zip(numbers(new)).any(|(old, new)| new < old);
     if small.custom.bounds.iter().zip(&large.bounds).any(is_lower) {
         return None;
     }
-    varied(lab, small, question).or_else(|| varied(lab, small, &with_more_room(lab, small, question, &large)))
+    varied(diagnoser, small, question)
+        .or_else(|| varied(diagnoser, small, &with_more_room(diagnoser, small, question, &large)))
 }
 
 /// The numbers in a key's value. A key of another kind has none.
@@ -43,10 +44,10 @@ fn numbers(key: &About) -> Vec<u8> {
 }
 
 /// Raises each key that the path uses, if it is no setting of Kafka, and the path's own violation does not depend on it.
-fn with_more_room(lab: &Lab<'_>, small: &Case, question: &Question, large: &Custom) -> Question {
+fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, large: &Custom) -> Question {
     let mut roomy = question.clone();
     for (key, now) in small.custom.bounds.iter().zip(&large.bounds) {
-        let is_free = key.value == now.value && key.kafka_name.is_none() && !lab.pinned.contains(&key.name);
+        let is_free = key.value == now.value && key.kafka_name.is_none() && !diagnoser.pinned.contains(&key.name);
         if !is_free || numbers(key).iter().all(|number| *number == 0) {
             continue;
         }
@@ -56,8 +57,8 @@ fn with_more_room(lab: &Lab<'_>, small: &Case, question: &Question, large: &Cust
             Question { bounds, ..question.clone() }
         };
         let is_harmless = |more: &u8| {
-            lab.registry.customize(&raised(&roomy, *more)).is_ok()
-                && lab.moved(small, raised(&small.question, *more)).is_some()
+            diagnoser.registry.customize(&raised(&roomy, *more)).is_ok()
+                && diagnoser.moved(small, raised(&small.question, *more)).is_some()
         };
         if let Some(more) = MORE_ROOM.into_iter().find(is_harmless) {
             roomy = raised(&roomy, more);
@@ -66,15 +67,15 @@ fn with_more_room(lab: &Lab<'_>, small: &Case, question: &Question, large: &Cust
     roomy
 }
 
-fn varied(lab: &Lab<'_>, small: &Case, question: &Question) -> Option<Case> {
+fn varied(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
     let mut settled = question.clone();
-    if small.custom.bound(SETTLES).is_some() && lab.pinned.iter().all(|key| key != SETTLES) {
+    if small.custom.bound(SETTLES).is_some() && diagnoser.pinned.iter().all(|key| key != SETTLES) {
         settled.bounds.push((SETTLES.to_owned(), true.to_string()));
     }
-    let custom = lab.registry.customize(&settled).ok()?;
+    let custom = diagnoser.registry.customize(&settled).ok()?;
     let (model, property) = (&custom.subject, custom.subject.find_property(small.property_id()).ok()?);
     let (script, left) = (small.custom.subject.script(&small.path), Cell::new(STEPS));
-    let mut attempts = (0..STEPS).take_while(|_| left.get() > 0 && lab.limits.stopped().is_none());
+    let mut attempts = (0..STEPS).take_while(|_| left.get() > 0 && diagnoser.limits.stopped().is_none());
     let path = attempts.find_map(|number| {
         let mut attempt = Attempt::new(number.into(), small.path.steps());
         model.steer(&script, property, &mut |enabled, likeness| {
@@ -83,7 +84,7 @@ fn varied(lab: &Lab<'_>, small: &Case, question: &Question) -> Option<Case> {
         })
     })?;
     let script = model.shortened(&model.script(&path), property);
-    lab.case(question.clone(), property, &script).or_else(|| lab.case(settled, property, &script))
+    diagnoser.case(question.clone(), property, &script).or_else(|| diagnoser.case(settled, property, &script))
 }
 
 /// The kinds of step that an attempt inserts.

@@ -50,7 +50,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::assertion::FailedAssertion;
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question, QuestionError};
 use fencepost_core::registry::names::Name;
@@ -64,7 +64,7 @@ use self::plan::{Change, Plan};
 use self::stored::Stored;
 pub(crate) use self::triage::Entry;
 use self::triage::Found;
-use crate::cause::{Lab, Repair};
+use crate::cause::{Diagnoser, Repair};
 use crate::check::causes::is_among;
 use crate::check::counterexample::Counterexample;
 use crate::route::{baseline_of, design_in_words};
@@ -234,7 +234,7 @@ pub(crate) struct Hunt<'a> {
     plan: Plan,
     stored: Arc<[Stored]>,
     repairs: Vec<Repair>,
-    lab: Lab<'a>,
+    diagnoser: Diagnoser<'a>,
     options: Options,
     /// The own names of the causes or the property that `until` selects.
     wanted: Vec<String>,
@@ -275,7 +275,7 @@ impl<'a> Hunt<'a> {
     fn set_baseline(&mut self, question: Question) -> Result<(), QuestionError> {
         let (now, effort) = (Instant::now(), self.options.effort.map(|effort| effort / BASELINE_SHARE));
         let options = Options { effort, until: None, ..self.options.clone() };
-        let baseline = Self::alone(self.lab.registry, question, options, Some(Arc::clone(&self.stored)))?;
+        let baseline = Self::alone(self.diagnoser.registry, question, options, Some(Arc::clone(&self.stored)))?;
         self.baseline = Some(Box::new(baseline));
         if let Some(end) = self.limits.deadline.as_mut().filter(|_| effort.is_none()) {
             *end -= end.saturating_duration_since(now) / BASELINE_SHARE;
@@ -325,10 +325,10 @@ impl<'a> Hunt<'a> {
             general: least,
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },
             repairs: Repair::all(&custom),
-            lab: Lab {
-                limits: Limits { states: Lab::quick(registry).limits.states, deadline: None, ..limits },
+            diagnoser: Diagnoser {
+                limits: Limits { states: Diagnoser::quick(registry).limits.states, deadline: None, ..limits },
                 pinned,
-                ..Lab::quick(registry)
+                ..Diagnoser::quick(registry)
             },
             design: custom,
             question,
@@ -354,8 +354,8 @@ impl<'a> Hunt<'a> {
             while is_running {
                 is_running = ended.recv_timeout(WATCH_INTERVAL) == Err(mpsc::RecvTimeoutError::Timeout);
                 match self.options.limits.reached(0) {
-                    Some(Cut::Memory) => self.out_of_memory(),
-                    Some(Cut::Interrupted) => self.cut_short(Cut::Interrupted.to_string()),
+                    Some(StopReason::Memory) => self.out_of_memory(),
+                    Some(StopReason::Interrupted) => self.cut_short(StopReason::Interrupted.to_string()),
                     _ => {}
                 }
                 let mut entries = self.entries();
@@ -397,7 +397,7 @@ impl<'a> Hunt<'a> {
             let mut steps = Counterexample::of(case.custom.subject.as_ref(), &case.path, case.property_id());
             // The comparison explains an added violation, unless it is a known bug.
             if is_safe && (!entry.is_added() || diagnosis.known().is_some()) {
-                steps.explain(self.lab.registry, case.custom.subject.as_ref(), Some(diagnosis));
+                steps.explain(self.diagnoser.registry, case.custom.subject.as_ref(), Some(diagnosis));
             }
             entry.counterexample = Some(steps);
         }
@@ -483,7 +483,7 @@ impl<'a> Hunt<'a> {
     fn panicked(&self, place: &str, failed: Option<FailedAssertion>) {
         let failed = failed.filter(|failed| !failed.configuration.is_empty());
         let place = failed.as_ref().map_or(place, |failed| &failed.configuration);
-        self.cut_short(format!("{} in {place}", Cut::Panicked));
+        self.cut_short(format!("{} in {place}", StopReason::Panicked));
         self.work().has_panicked = true;
         if let Some(failed) = failed {
             self.work().failed_assertion.get_or_insert(failed);
@@ -492,7 +492,7 @@ impl<'a> Hunt<'a> {
 
     /// More time does not help the search, and the searches that name a cause would be cut short too.
     fn out_of_memory(&self) {
-        self.cut_short(format!("{}; raise --memory-limit, or lower --threads", Cut::Memory));
+        self.cut_short(format!("{}; raise --memory-limit, or lower --threads", StopReason::Memory));
     }
 
     fn cut_short(&self, reason: String) {

@@ -3,20 +3,21 @@
 //! While it searches, a hunt only guesses the cause of a stored path.
 
 use super::{Entry, Hunt};
-use crate::cause::{Lab, repaired};
+use crate::cause::{Diagnoser, repaired};
 
 impl Hunt<'_> {
     pub(super) fn name_causes(&self) {
-        let (lab, entries) = (Lab::quick(self.lab.registry), self.entries());
+        let (diagnoser, entries) = (Diagnoser::quick(self.diagnoser.registry), self.entries());
         self.found().entries.clear();
         for entry in entries {
-            let (diagnosis, case) = (lab.diagnose(&entry.case), &entry.case);
+            let (diagnosis, case) = (diagnoser.diagnose(&entry.case), &entry.case);
             // If these steps have another cause, a search with its fix may still find the guessed one.
             if let Some(fix) = diagnosis.cause.repair().filter(|_| diagnosis.name() != entry.name())
                 && self.keeps_change(&fix)
-                && let Some(other) = lab.searched(repaired(&case.question, [&fix]), case.property, &lab.limits)
-                && let Some(case) = lab.moved(&other, case.question.clone())
-                && let Some(diagnosis) = Some(lab.diagnose(&case)).filter(|own| own.name() == entry.name())
+                && let Some(other) =
+                    diagnoser.searched(repaired(&case.question, [&fix]), case.property, &diagnoser.limits)
+                && let Some(case) = diagnoser.moved(&other, case.question.clone())
+                && let Some(diagnosis) = Some(diagnoser.diagnose(&case)).filter(|own| own.name() == entry.name())
             {
                 self.record(Entry { diagnosis, case, ..entry.clone() });
             }

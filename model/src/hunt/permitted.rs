@@ -36,10 +36,10 @@ impl Hunt<'_> {
         let property = custom.subject.find_property(&permit.property).expect("the plan names a property");
         let search = move |custom: &Custom| {
             let sample = custom.subject.sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
-            self.lab.case(own, property, &custom.subject.script(sample.violations.get(&property)?))
+            self.diagnoser.case(own, property, &custom.subject.script(sample.violations.get(&property)?))
         };
         Task::new(custom, self.sample_time(), search, move |_, case| {
-            let permitted = case.filter(|case| self.lab.permitted(case).is_some());
+            let permitted = case.filter(|case| self.diagnoser.permitted(case).is_some());
             let entry = permitted.and_then(|case| self.examine(&case, &[], Care::Full));
             if let Some(entry) = entry.filter(|entry| entry.cause().permitted() == Some(&permit.when)) {
                 self.work().tally.note_permitted(&entry.case.custom, &self.design, &permit.when);

@@ -467,7 +467,7 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cause::{Lab, Repair};
+    use crate::cause::{Diagnoser, Repair};
     use crate::embedded::{Model, records};
     use fencepost_core::engine::fair;
     use fencepost_core::registry::Registry;
@@ -477,13 +477,13 @@ mod tests {
     #[test]
     fn a_stall_has_its_goal_and_its_loop_and_ends_with_the_fix() {
         let registry = Registry::shipped();
-        let (lab, paths) = (Lab::quick(&registry), records(Model::named("replication").expect("a model")));
+        let (diagnoser, paths) = (Diagnoser::quick(&registry), records(Model::named("replication").expect("a model")));
         let stored = paths.iter().find(|path| path.about.starts_with("limit-a-move")).expect("a stored path");
         let question = Question::parse(&stored.configuration).expect("a name");
         let script =
             registry.customize(&question).expect("valid").subject.script(&stored.path.parse().expect("a path"));
-        let case = lab.case(question, fair::PROPERTY, &script).expect("a stall");
-        assert!(!lab.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
+        let case = diagnoser.case(question, fair::PROPERTY, &script).expect("a stall");
+        assert!(!diagnoser.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
         let entry = Entry::new(Cause::Unknown, case);
         let steps = endless_steps(&stall(&entry.case).expect("a stall"));
         let text = format!("{}\n{}\n{steps}", title(&entry), description(&entry));
@@ -495,9 +495,9 @@ mod tests {
     #[test]
     fn the_command_of_a_cause_has_its_path_unless_that_is_the_shortest() {
         let (registry, name) = (Registry::shipped(), "tiering/kafka-4.4/expiry");
-        let (lab, question) = (Lab::quick(&registry), Question::parse(name).expect("a name"));
+        let (diagnoser, question) = (Diagnoser::quick(&registry), Question::parse(name).expect("a name"));
         let subject = registry.resolve(name).expect("a configuration");
-        let case = lab.searched(question, subject.find_property("T5").expect("a property"), &lab.limits);
+        let case = diagnoser.searched(question, subject.find_property("T5").expect("a property"), &diagnoser.limits);
         let mut case = case.expect("a violation");
         for shortest in [true, false] {
             case.shortest = shortest;

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use fencepost_core::engine::assertion::FailedAssertion;
 use fencepost_core::engine::effort;
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::custom::{Custom, Question};
 
@@ -102,8 +102,8 @@ impl Hunt<'_> {
                 }
                 schedule.finish(&oldest);
             }
-            if self.options.effort.is_some() && self.limits.stopped() == Some(Cut::Time) {
-                self.cut_short(format!("{} before the effort was spent; raise --time-limit", Cut::Time));
+            if self.options.effort.is_some() && self.limits.stopped() == Some(StopReason::Time) {
+                self.cut_short(format!("{} before the effort was spent; raise --time-limit", StopReason::Time));
             }
             self.limits.interrupted.store(true, Ordering::Relaxed);
             self.work().spent = replaying + schedule.spent.iter().sum();
@@ -116,9 +116,9 @@ impl Hunt<'_> {
 
     /// The user's design within these bounds. The pins replace their values. `None` if the result is invalid.
     pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, Custom)> {
-        bounds.retain(|(key, _)| !self.lab.pinned.contains(key));
+        bounds.retain(|(key, _)| !self.diagnoser.pinned.contains(key));
         let question = Question { bounds: [bounds, self.question.bounds.clone()].concat(), ..self.question.clone() };
-        let custom = self.lab.registry.customize(&question).ok()?;
+        let custom = self.diagnoser.registry.customize(&question).ok()?;
         Some((question, custom))
     }
 }

@@ -11,12 +11,12 @@
 use std::time::Duration;
 
 use fencepost_core::engine::effort;
-use fencepost_core::engine::facts::{Facts, ones};
-use fencepost_core::engine::limits::{Cut, Silent};
+use fencepost_core::engine::flags::{PropertyFlags, ones};
+use fencepost_core::engine::limits::{Silent, StopReason};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Counted;
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::engine::survey::{Request, Strategy, Survey};
+use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
 use fencepost_core::registry::custom::{Custom, Question};
 
 use super::ladder::Rung;
@@ -72,14 +72,14 @@ impl Hunt<'_> {
     /// The question after these repairs, and its configuration.
     pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, Custom) {
         let question = repaired(question, fixes);
-        let custom = self.lab.registry.customize(&question).expect("a repair keeps the bounds valid");
+        let custom = self.diagnoser.registry.customize(&question).expect("a repair keeps the bounds valid");
         (question, custom)
     }
 
     /// Searches for at most `time`, or until one of the `wanted` properties is violated.
     pub(super) fn survey(&self, custom: &Custom, wanted: u64, time: Duration) -> Searched {
         let space = custom.subject.state_space().expect("a hunt's questions take no walks");
-        let enough = |survey: &Survey| survey.counted().failed & wanted != 0;
+        let enough = |survey: &SearchResult| survey.counted().failed & wanted != 0;
         let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
         let request = Request { strategy, enough: &enough, lean: true, ..Request::new(&self.limits, &Silent) };
         let (survey, time) = effort::measured(|| effort::within(time, || space.survey(&request)));
@@ -97,12 +97,12 @@ impl Hunt<'_> {
         fixes: &[Repair],
     ) -> bool {
         let Counted { failed, applied, cut, .. } = searched.counted;
-        self.work().tally.note(custom, Facts { failed, applied });
+        self.work().tally.note(custom, PropertyFlags { failed, applied });
         match cut {
-            Some(Cut::Panicked) => {
+            Some(StopReason::Panicked) => {
                 self.panicked(custom.subject.name(), custom.subject.failed_assertion(&self.limits));
             }
-            Some(Cut::Memory) => self.out_of_memory(),
+            Some(StopReason::Memory) => self.out_of_memory(),
             _ => {}
         }
         self.triage_all(question, custom, searched.paths.clone(), fixes)
@@ -167,15 +167,16 @@ impl Hunt<'_> {
         mut random: Random,
     ) -> Task<'_> {
         let (question, custom) = self.with_fixes(question, &fixes);
-        let start =
-            from.and_then(|case| self.lab.moved(case, question.clone())).map_or(Indices(vec![0]), |case| case.path);
+        let start = from
+            .and_then(|case| self.diagnoser.moved(case, question.clone()))
+            .map_or(Indices(vec![0]), |case| case.path);
         let unmet = self.work().tally.unmet(&custom);
         let search =
             move |custom: &Custom| custom.subject.sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits);
         Task::new(custom, self.sample_time(), search, move |custom, sample| {
             let failed = sample.violations.keys().map(|property| 1 << property).sum();
             let mut work = self.work();
-            work.tally.note(custom, Facts { failed, applied: sample.applied });
+            work.tally.note(custom, PropertyFlags { failed, applied: sample.applied });
             work.tally.enable(&levels);
             work.tally.sample(sample.walks);
             drop(work);
@@ -197,8 +198,9 @@ impl Hunt<'_> {
             _ => return self.sample(question, fixes, Some(&entry.case), levels, random),
         };
         let (question, custom) = self.with_fixes(question, &fixes);
-        let search =
-            move |_: &Custom| effort::within(FOLLOW_UP_TIME, || self.lab.searched(question, property, &self.limits));
+        let search = move |_: &Custom| {
+            effort::within(FOLLOW_UP_TIME, || self.diagnoser.searched(question, property, &self.limits))
+        };
         Task::new(custom, FOLLOW_UP_TIME, search, move |_, case| {
             if let Some(case) = case {
                 self.triage(&case, &fixes);
@@ -217,9 +219,9 @@ impl Hunt<'_> {
     ) -> bool {
         let properties = custom.subject.properties();
         paths.sort_by_key(|(property, _)| harm_rank(custom.model(), properties[*property].id));
-        let mut cases = paths
-            .iter()
-            .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &custom.subject.script(path)));
+        let mut cases = paths.iter().filter_map(|(property, path)| {
+            self.diagnoser.case(question.clone(), *property, &custom.subject.script(path))
+        });
         cases.any(|case| self.triage(&case, fixes))
     }
 }

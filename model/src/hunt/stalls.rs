@@ -31,7 +31,7 @@ impl Hunt<'_> {
         Some(Task::new(custom, 2 * self.sample_time() / FEWER.into(), search, move |custom, runs| {
             self.work().tally.fair_runs += runs.decided;
             for path in &runs.stalls {
-                let case = self.lab.case(question.clone(), fair::PROPERTY, &custom.subject.script(path));
+                let case = self.diagnoser.case(question.clone(), fair::PROPERTY, &custom.subject.script(path));
                 self.triage(&case.expect("a fair run can be repeated"), &fixes);
             }
         }))

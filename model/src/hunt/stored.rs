@@ -19,7 +19,7 @@ use super::enlarged::enlarged;
 use super::plan::Change;
 use super::searches::Task;
 use super::{Entry, Hunt};
-use crate::cause::{Case, Lab, Repair};
+use crate::cause::{Case, Diagnoser, Repair};
 use crate::embedded::{Model, records};
 
 /// The longest search in the bounds of one path, if the design is expected to have its cause, and otherwise.
@@ -103,15 +103,15 @@ impl Stored {
     }
 
     /// True if the path still leads to its violation in its own design, within the bounds of `question`.
-    fn fits(&self, lab: &Lab<'_>, question: &Question) -> bool {
+    fn fits(&self, diagnoser: &Diagnoser<'_>, question: &Question) -> bool {
         let base = Name { bounds: GENERAL, ..Name::of(&self.origin.base) }.to_string();
         let own = Question { base, bounds: question.bounds.clone(), ..self.origin.clone() };
-        catch_unwind(AssertUnwindSafe(|| self.case(lab, own).is_some())).unwrap_or(false)
+        catch_unwind(AssertUnwindSafe(|| self.case(diagnoser, own).is_some())).unwrap_or(false)
     }
 
     /// The violation of its property to which the path leads under this question.
-    pub(super) fn case(&self, lab: &Lab<'_>, question: Question) -> Option<Case> {
-        lab.case(question, self.property, self.script.as_ref()?)
+    pub(super) fn case(&self, diagnoser: &Diagnoser<'_>, question: Question) -> Option<Case> {
+        diagnoser.case(question, self.property, self.script.as_ref()?)
     }
 
     /// The other properties that the path violates in `custom`.
@@ -162,18 +162,19 @@ impl Hunt<'_> {
                 self.work().tally.stored.unfit += 1;
                 continue;
             };
-            let case = stored.case(&self.lab, question.clone());
+            let case = stored.case(&self.diagnoser, question.clone());
             if let Some(script) = &stored.script {
                 // In another design, a finding's path may reach only a milder harm of that finding.
                 let finding = Finding::named(&stored.about).filter(|_| case.is_none());
-                for other in
-                    stored.other_violations(&custom).filter_map(|one| self.lab.case(question.clone(), one, script))
+                for other in stored
+                    .other_violations(&custom)
+                    .filter_map(|one| self.diagnoser.case(question.clone(), one, script))
                 {
                     let own = finding.filter(|finding| finding.properties.contains(&other.property_id()));
                     others.push((other, own.map(|finding| finding.name)));
                 }
                 let is_direct = case.is_some() || self.question.bounds.is_empty();
-                let fits = is_direct || stored.is_boundary || stored.fits(&self.lab, &question);
+                let fits = is_direct || stored.is_boundary || stored.fits(&self.diagnoser, &question);
                 let tally = &mut self.work().tally.stored;
                 *(if fits { &mut tally.replayed } else { &mut tally.unfit }) += 1;
                 lost.extend((!is_direct).then_some((stored, candidates, fits)));
@@ -220,7 +221,7 @@ impl Hunt<'_> {
         let id = finding.properties[1..]
             .iter()
             .find(|id| self.wanted.iter().any(|name| name == subject.property_name(id)))?;
-        self.lab.searched(case.question.clone(), subject.find_property(id).ok()?, &self.lab.limits)
+        self.diagnoser.searched(case.question.clone(), subject.find_property(id).ok()?, &self.diagnoser.limits)
     }
 
     pub(super) fn search_stored(&self, misfit: &Misfit, time: Duration) -> Task<'_> {
@@ -260,9 +261,9 @@ impl Hunt<'_> {
         let (last, earlier) = candidates.split_last()?;
         let fits = |(question, _): &&(Question, Custom)| {
             if stored.is_boundary {
-                stored.case(&self.lab, question.clone()).is_some()
+                stored.case(&self.diagnoser, question.clone()).is_some()
             } else {
-                stored.fits(&self.lab, question)
+                stored.fits(&self.diagnoser, question)
             }
         };
         Some(earlier.iter().find(fits).unwrap_or(last).clone())
@@ -271,18 +272,18 @@ impl Hunt<'_> {
     /// If the path violates a property in the user's design without the pins, looks for that violation with them.
     fn carried_over(&self, stored: &Stored, candidates: &[(Question, Custom)]) -> Option<Case> {
         let small = Question { bounds: self.own_bounds(stored).0, ..self.question.clone() };
-        let small = stored.case(&self.lab, small.clone()).or_else(|| {
-            let property = stored.other_violations(&self.lab.registry.customize(&small).ok()?).next()?;
-            self.lab.case(small, property, stored.script.as_ref()?)
+        let small = stored.case(&self.diagnoser, small.clone()).or_else(|| {
+            let property = stored.other_violations(&self.diagnoser.registry.customize(&small).ok()?).next()?;
+            self.diagnoser.case(small, property, stored.script.as_ref()?)
         })?;
-        candidates.iter().find_map(|(question, _)| enlarged(&self.lab, &small, question))
+        candidates.iter().find_map(|(question, _)| enlarged(&self.diagnoser, &small, question))
     }
 
     fn enter_stored(&self, stored: &Stored, case: Case) {
         self.work().tally.note_stored(&case);
         // The right model passes such a path, so no known cause excuses its failure.
-        if stored.is_boundary && stored.case(&self.lab, stored.origin.clone()).is_some() {
-            let known = self.lab.diagnose(&case).cause;
+        if stored.is_boundary && stored.case(&self.diagnoser, stored.origin.clone()).is_some() {
+            let known = self.diagnoser.diagnose(&case).cause;
             if !known.is_new() {
                 return self.record(Entry { is_at_boundary: true, ..Entry::new(known, case) });
             }
@@ -349,7 +350,8 @@ mod tests {
         let (mut random, mut tried, mut lost) = (Random::new(0, 0), 0, Vec::new());
         let paths = MODELS.iter().flat_map(|model| Stored::all(&registry, model.name()));
         for stored in paths.filter(|stored| !stored.is_boundary) {
-            let small = stored.case(&Lab::quick(&registry), stored.origin.clone()).expect("it fails in its own bounds");
+            let small =
+                stored.case(&Diagnoser::quick(&registry), stored.origin.clone()).expect("it fails in its own bounds");
             let raises = stored.custom.bounds.iter().filter_map(raised);
             let sizes = raises.clone().filter(|(key, _)| SIZES.contains(&&**key)).collect();
             for pins in raises
@@ -357,7 +359,10 @@ mod tests {
                 .map(|pin| vec![pin])
                 .chain([sizes])
             {
-                let lab = Lab { pinned: pins.iter().map(|(key, _)| key.clone()).collect(), ..Lab::quick(&registry) };
+                let diagnoser = Diagnoser {
+                    pinned: pins.iter().map(|(key, _)| key.clone()).collect(),
+                    ..Diagnoser::quick(&registry)
+                };
                 let with = |more: &[_]| Question {
                     bounds: [&stored.origin.bounds[..], &pins, more].concat(),
                     ..stored.origin.clone()
@@ -365,8 +370,8 @@ mod tests {
                 let Ok(large) = registry.customize(&with(&[])) else { continue };
                 let questions = [with(&idle(&stored.custom, &large).unwrap_or_default().0), with(&[])];
                 tried += 1;
-                if !questions.iter().any(|question| stored.case(&lab, question.clone()).is_some())
-                    && !questions.iter().any(|question| enlarged(&lab, &small, question).is_some())
+                if !questions.iter().any(|question| stored.case(&diagnoser, question.clone()).is_some())
+                    && !questions.iter().any(|question| enlarged(&diagnoser, &small, question).is_some())
                 {
                     lost.push(format!("{} with {}", stored.about, Change(pins).text()));
                 }

@@ -288,13 +288,14 @@ impl Hunt<'_> {
 
     /// The likely cause of a violation that was found with the repairs in `applied`. It takes no search.
     fn guess(&self, case: &Case, applied: &[Repair]) -> Cause {
-        let stops = |repair: &&Repair| !applied.contains(repair) && !self.lab.survives(case, [*repair]);
+        let stops = |repair: &&Repair| !applied.contains(repair) && !self.diagnoser.survives(case, [*repair]);
         let mut causes = self.repairs.iter().filter(stops).map(|repair| Cause::of_repair(repair, case));
         match causes.find(|cause| !cause.is_unrelated(case)) {
             Some(cause) => cause,
-            None if self.lab.survives(case, &self.repairs) => {
-                self.lab.permitted(case).map_or_else(|| Cause::without_repair(&self.lab, case), Cause::Permitted)
-            }
+            None if self.diagnoser.survives(case, &self.repairs) => self
+                .diagnoser
+                .permitted(case)
+                .map_or_else(|| Cause::without_repair(&self.diagnoser, case), Cause::Permitted),
             None => Cause::Several,
         }
     }
@@ -324,8 +325,8 @@ impl Hunt<'_> {
             let found = self.found();
             let is_open = found.entry(&guess).is_some_and(|entry| !found.properties_of(entry).contains(&property));
             drop(found);
-            if is_open && self.lab.limits.stopped().is_none() {
-                let (cause, lowered) = self.lab.lowered_with_cause(&case);
+            if is_open && self.diagnoser.limits.stopped().is_none() {
+                let (cause, lowered) = self.diagnoser.lowered_with_cause(&case);
                 self.found().note(&cause, &lowered);
             }
         }
@@ -335,7 +336,7 @@ impl Hunt<'_> {
     pub(super) fn triage_stored(&self, case: Case, about: Option<&str>) {
         // Several repairs can stop a finding's path, so its own goes first.
         let fix = about.and_then(Finding::named).and_then(Repair::of);
-        let fix = fix.filter(|fix| self.repairs.contains(fix) && !self.lab.survives(&case, [fix]));
+        let fix = fix.filter(|fix| self.repairs.contains(fix) && !self.diagnoser.survives(&case, [fix]));
         let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
         let guessed = name(&guess, &case);
         self.note_property(&guess, &case, &[], Care::Brief);
@@ -386,12 +387,12 @@ impl Hunt<'_> {
             let is_as_good = |entry: &Entry| (!self.wants_property_of(&entry.case), entry.harm()) <= rank;
             self.found().entry(&name(cause, case)).is_some_and(is_as_good)
         };
-        let (cause, lowered) = self.lab.lowered_with_cause(case);
+        let (cause, lowered) = self.diagnoser.lowered_with_cause(case);
         self.found().note(&cause, &lowered);
         // If the steps as they were found fail with the known cause's fix too, they have a second cause.
         if let Some(fix) =
             cause.repair().filter(|fix| !cause.is_new() && !applied.contains(fix) && self.keeps_change(fix))
-            && let Some(rest) = self.lab.moved(case, repaired(&case.question, [&fix]))
+            && let Some(rest) = self.diagnoser.moved(case, repaired(&case.question, [&fix]))
             && let Some(second) = self.examine(&rest, &[applied, &[fix]].concat(), care)
         {
             self.record(second);
@@ -403,7 +404,7 @@ impl Hunt<'_> {
     fn entry(&self, cause: Cause, lowered: Case, applied: &[Repair], care: Care) -> Entry {
         // The search may find a shorter violation with another cause. Then the original one is kept.
         let same_cause = |other: &Case| {
-            let found = if care == Care::Full { self.lab.diagnose(other).cause } else { self.guess(other, &[]) };
+            let found = if care == Care::Full { self.diagnoser.diagnose(other).cause } else { self.guess(other, &[]) };
             name(&found, other) == name(&cause, other)
         };
         let proving = match (care, &cause) {
@@ -411,16 +412,17 @@ impl Hunt<'_> {
             (Care::Full, Cause::Limit(Limit { fix: None, .. })) => PROOF_TIME / 10,
             (Care::Full, _) => PROOF_TIME,
         };
-        let (property, shrunk) = (lowered.property, (care == Care::Full).then(|| self.lab.shrunk(lowered.clone())));
+        let (property, shrunk) =
+            (lowered.property, (care == Care::Full).then(|| self.diagnoser.shrunk(lowered.clone())));
         let mut case = shrunk.filter(same_cause).unwrap_or(lowered);
-        let limits = Limits { states: None, ..self.lab.limits.clone() };
-        let searched = |question| effort::within(proving, || self.lab.searched(question, property, &limits));
+        let limits = Limits { states: None, ..self.diagnoser.limits.clone() };
+        let searched = |question| effort::within(proving, || self.diagnoser.searched(question, property, &limits));
         let (own, mut needs_fixes) = (self.own(&case.question), false);
         if !(case.shortest && applied.is_empty()) {
             case = match searched(own.clone()) {
                 Some(shortest) if same_cause(&shortest) => shortest,
                 _ if applied.is_empty() => case,
-                _ => self.lab.moved(&case, own).filter(same_cause).unwrap_or_else(|| {
+                _ => self.diagnoser.moved(&case, own).filter(same_cause).unwrap_or_else(|| {
                     needs_fixes = true;
                     case
                 }),

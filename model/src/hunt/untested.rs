@@ -19,7 +19,7 @@ impl Hunt<'_> {
     /// One sentence per key.
     pub(super) fn untested(&self, outcome: &Outcome) -> Vec<String> {
         let rules =
-            without_each_rule(&self.given, &self.design, &|question| self.lab.registry.customize(question).ok());
+            without_each_rule(&self.given, &self.design, &|question| self.diagnoser.registry.customize(question).ok());
         let is_accepted = |key: &str| self.options.untested.iter().any(|name| name.eq_ignore_ascii_case(key));
         let idle = rules.iter().filter(|(key, without)| !is_accepted(key) && !self.differs_from(without, outcome));
         let idle = idle.map(|(key, _)| format!("The rule `{key}` took no effect in any search."));
@@ -27,7 +27,7 @@ impl Hunt<'_> {
     }
 
     fn differs_from(&self, without: &Custom, outcome: &Outcome) -> bool {
-        let limits = Limits { states: Some(STATES), ..self.lab.limits.clone() };
+        let limits = Limits { states: Some(STATES), ..self.diagnoser.limits.clone() };
         let drawn = (0..DRAWS).map(|number| {
             let (size, levels) = self.plan.draw(&mut Random::new(self.options.seed, number), None);
             (self.plan.combine(size, &levels), Some(WALKS))
@@ -39,7 +39,7 @@ impl Hunt<'_> {
             let (question, own) = self.within(bounds)?;
             let other = Question { rules: without.changed_rules.clone(), ..question };
             let own = own.subject.with_walks(String::new(), walks);
-            own.differs_from(self.lab.registry.customize(&other).ok()?.subject.as_ref(), &limits).ok()
+            own.differs_from(self.diagnoser.registry.customize(&other).ok()?.subject.as_ref(), &limits).ok()
         };
         fixed.chain(drawn).chain(stored).any(|one| differs(one) == Some(true))
     }

@@ -8,12 +8,12 @@ use std::cell::Cell;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::program::{OutputFolder, printable};
 
-use crate::cause::{Diagnosis, Lab, Length, Repair, repaired};
+use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};
 use crate::check::outcome::Outcome;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::Plan;
@@ -39,14 +39,16 @@ pub(crate) fn save(
     times: &[Duration],
     (mut folder, root): (OutputFolder<'_>, &Path),
     checker: &Checker<'_>,
-) -> Result<Option<Cut>, CliError> {
+) -> Result<Option<StopReason>, CliError> {
     let mut cut = None;
     let written = outcomes.iter().zip(times).zip(1..).try_for_each(|((outcome, time), number): (_, usize)| {
         let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
         let checker = checker.within(*time);
         let origin = format!("# It was saved by a hunt of {}.", printable(&outcome.label.design));
         outcome.entries.iter().try_for_each(|entry| {
-            cut = cut.or(save_entry((entry, &origin), &mut folder, &root, &checker)?.filter(|cut| *cut != Cut::States));
+            cut = cut
+                .or(save_entry((entry, &origin), &mut folder, &root, &checker)?
+                    .filter(|cut| *cut != StopReason::States));
             Ok(())
         })
     });
@@ -70,7 +72,7 @@ fn save_entry(
     folder: &mut OutputFolder<'_>,
     root: &Path,
     checker: &Checker<'_>,
-) -> Result<Option<Cut>, CliError> {
+) -> Result<Option<StopReason>, CliError> {
     if entry.case.is_stall() {
         print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?;
         return Ok(None);
@@ -94,7 +96,7 @@ pub(crate) struct Checker<'a> {
     registry: &'a Registry,
     options: Options,
     /// The limit that has ended a check of the current file.
-    cut: Cell<Option<Cut>>,
+    cut: Cell<Option<StopReason>>,
 }
 
 #[derive(Clone)]
@@ -144,7 +146,8 @@ impl<'a> Checker<'a> {
             ),
         };
         // A search that has ended early can have misled any of those steps.
-        let cut = self.options.limits.stopped().or(self.cut.get().filter(|cut| draft.is_err() || *cut != Cut::States));
+        let cut =
+            self.options.limits.stopped().or(self.cut.get().filter(|cut| draft.is_err() || *cut != StopReason::States));
         self.cut.set(cut);
         let draft = cut.map_or(draft, |cut| Err(format!("its check was cut short ({cut})")));
         let flaw = draft.as_ref().err().map(|reason| match &fix {
@@ -263,10 +266,10 @@ impl<'a> Checker<'a> {
 
     /// True if the entry's own steps still fail, or if the property's shortest violation has its cause.
     fn has_bug(&self, entry: &Entry, draft: &Draft) -> bool {
-        let (lab, question) = (Lab::quick(self.registry), repaired(&draft.question, &draft.fixes));
-        let searched = || lab.searched(question.clone(), entry.case.property, &self.options.limits);
-        let is_own = |case| lab.diagnose(&case).name() == entry.name();
-        lab.moved(&entry.case, question.clone()).is_some_and(is_own) || searched().is_some_and(is_own)
+        let (diagnoser, question) = (Diagnoser::quick(self.registry), repaired(&draft.question, &draft.fixes));
+        let searched = || diagnoser.searched(question.clone(), entry.case.property, &self.options.limits);
+        let is_own = |case| diagnoser.diagnose(&case).name() == entry.name();
+        diagnoser.moved(&entry.case, question.clone()).is_some_and(is_own) || searched().is_some_and(is_own)
     }
 
     /// Checks the draft's text, with `fix` as a flag would apply it. An error says why there is no result.
@@ -293,10 +296,10 @@ impl<'a> Checker<'a> {
         }
         let mut answers = outcome.report.verdicts.iter().map(|verdict| &verdict.found);
         let cut = answers.find_map(|found| if let Answer::Cut(cut) = found { Some(*cut) } else { None });
-        Err(self.cut_short(cut.unwrap_or(Cut::States)))
+        Err(self.cut_short(cut.unwrap_or(StopReason::States)))
     }
 
-    fn cut_short(&self, cut: Cut) -> String {
+    fn cut_short(&self, cut: StopReason) -> String {
         self.cut.set(Some(cut));
         cut.to_string()
     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use fencepost_core::engine::keys::{is_on, text};
 use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::survey::{Request, Strategy, Survey};
+use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::KafkaRelease;
@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::presence::shown;
 use crate::bugs::claims::{Searched, key};
 use crate::bugs::{Known, counterexample, is_modelled, lines};
-use crate::cause::{Case, Lab, repaired};
+use crate::cause::{Case, Diagnoser, repaired};
 use crate::embedded::Model;
 use crate::question_file::CHANGES;
 use crate::settings::Effect;
@@ -49,7 +49,7 @@ fn question_with(case: &Case, condition: &str) -> Option<Question> {
 }
 
 pub(super) struct Checker<'a> {
-    lab: Lab<'a>,
+    diagnoser: Diagnoser<'a>,
     /// Many releases have the same rules.
     is_clean: HashMap<(String, usize), Option<bool>>,
 }
@@ -58,11 +58,11 @@ impl Checker<'_> {
     /// The bug's counterexample in the release, without the release's other mutants.
     pub(super) fn case(&self, bug: Known, release: KafkaRelease) -> Option<Case> {
         match bug {
-            Known::Finding(finding) => shown(finding, release, self.lab.registry),
+            Known::Finding(finding) => shown(finding, release, self.diagnoser.registry),
             Known::Fixed(fixed) if fixed.affects(release) && is_modelled(&fixed.protocol, release) => {
                 let (name, property) = counterexample(fixed, Some(release))?;
-                let index = self.lab.registry.resolve(&name).ok()?.find_property(property).ok()?;
-                self.lab.searched(Question::parse(&name).ok()?, index, &self.lab.limits)
+                let index = self.diagnoser.registry.resolve(&name).ok()?.find_property(property).ok()?;
+                self.diagnoser.searched(Question::parse(&name).ok()?, index, &self.diagnoser.limits)
             }
             _ => None,
         }
@@ -70,14 +70,17 @@ impl Checker<'_> {
 
     /// True if a finished search finds no violation, and `None` if it does not finish.
     fn is_clean(&mut self, question: &Question, property: usize) -> Option<bool> {
-        let custom =
-            self.lab.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
+        let custom = self
+            .diagnoser
+            .registry
+            .customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() })
+            .ok()?;
         let keys = custom.bounds.iter().chain(&custom.rules).filter(|key| key.value != "fixed");
         let values: Vec<_> = keys.map(|key| format!("{}={}", key.name, text(&key.value))).collect();
         let mutant = question.base.split(['+', '/']).nth(2).unwrap_or_default();
         *self.is_clean.entry((format!("{mutant} {}", values.join(":")), property)).or_insert_with(|| {
-            let enough = |survey: &Survey| survey.violation(property).is_some();
-            let request = Request::new(&self.lab.limits, &Silent);
+            let enough = |survey: &SearchResult| survey.violation(property).is_some();
+            let request = Request::new(&self.diagnoser.limits, &Silent);
             let request =
                 Request { properties: 1 << property, enough: &enough, strategy: Strategy::Beyond(STATES), ..request };
             let survey = custom.subject.state_space()?.survey(&request);
@@ -86,23 +89,24 @@ impl Checker<'_> {
     }
 
     pub(super) fn confirms(&mut self, bug: Known, case: &Case, condition: &str, effect: Effect) -> bool {
-        let is_own = |lab: &Lab<'_>, other: &Case| {
-            let found = lab.diagnose(other).cause;
+        let is_own = |diagnoser: &Diagnoser<'_>, other: &Case| {
+            let found = diagnoser.diagnose(other).cause;
             let name =
                 found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.id.as_str()));
             (name.is_none_or(|name| name == bug.name()), found.repair())
         };
         let Some(mut question) = question_with(case, condition) else { return false };
         if effect == Effect::None {
-            return self.lab.moved(case, question).is_some();
+            return self.diagnoser.moved(case, question).is_some();
         }
         if follows_a_change(case, condition) {
             return false;
         }
         // Another bug can violate the property too. Its fix is applied, and the search repeated.
         while let Some(false) = self.is_clean(&question, case.property) {
-            let other = self.lab.searched(question.clone(), case.property, &self.lab.limits).expect("a violation");
-            let (false, Some(repair)) = is_own(&self.lab, &other) else { return false };
+            let other =
+                self.diagnoser.searched(question.clone(), case.property, &self.diagnoser.limits).expect("a violation");
+            let (false, Some(repair)) = is_own(&self.diagnoser, &other) else { return false };
             question = repaired(&question, [&repair]);
         }
         self.is_clean(&question, case.property) == Some(true)
@@ -137,7 +141,7 @@ impl Checker<'_> {
 
 pub(super) fn checker(registry: &Registry) -> Checker<'_> {
     let limits = Limits { states: Some(STATES), ..Limits::default() };
-    Checker { lab: Lab { limits, ..Lab::quick(registry) }, is_clean: HashMap::new() }
+    Checker { diagnoser: Diagnoser { limits, ..Diagnoser::quick(registry) }, is_clean: HashMap::new() }
 }
 
 pub(super) fn results(registry: &Registry) -> Searched {

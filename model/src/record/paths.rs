@@ -7,7 +7,7 @@ use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::yaml;
 
-use crate::cause::{Case, Lab, Limit};
+use crate::cause::{Case, Diagnoser, Limit};
 use crate::embedded::Record;
 
 const STATES: u64 = 1_000_000;
@@ -17,14 +17,14 @@ const SAMPLE_STEPS: usize = 1000;
 /// Searches for the missing and the stale paths of one file. Returns its new text, and the entries that have no path.
 pub(super) fn completed(text: &str, registry: &Registry) -> Result<(String, Vec<String>), String> {
     let mut records: Vec<Record> = yaml::from_str(text).map_err(|error| error.message)?;
-    let (lab, mut missing) = (Lab::quick(registry), Vec::new());
+    let (diagnoser, mut missing) = (Diagnoser::quick(registry), Vec::new());
     for Record { about, configuration, property, path } in &mut records {
         let question = Question::parse(configuration).map_err(|error| error.to_string())?;
         let subject = registry.customize(&question).map_err(|error| error.to_string())?.subject;
         let index = subject.find_property(property).map_err(|error| error.to_string())?;
         let violated = path.parse().ok().and_then(|path| subject.violated(&path).ok()).unwrap_or_default();
         if violated.iter().all(|one| one.id != subject.properties()[index].id) {
-            match search(&lab, about, &question, index) {
+            match search(&diagnoser, about, &question, index) {
                 Some(case) => (*property, *path) = (case.property_id().to_owned(), case.path.to_string()),
                 None => missing.push(format!("no path for {about} was found in {configuration}")),
             }
@@ -35,15 +35,18 @@ pub(super) fn completed(text: &str, registry: &Registry) -> Result<(String, Vec<
 
 /// A shorter violation can hide a known limit from a search, but not from random walks. Those may show it by
 /// another property.
-fn search(lab: &Lab<'_>, about: &str, question: &Question, property: usize) -> Option<Case> {
-    let subject = lab.registry.customize(question).ok()?.subject;
+fn search(diagnoser: &Diagnoser<'_>, about: &str, question: &Question, property: usize) -> Option<Case> {
+    let subject = diagnoser.registry.customize(question).ok()?.subject;
     let is_limit = about.starts_with("limit-");
-    let sample = |seed| subject.sample(&Indices(vec![0]), &mut Random::new(0, seed), SAMPLE_STEPS, 0, &lab.limits);
+    let sample =
+        |seed| subject.sample(&Indices(vec![0]), &mut Random::new(0, seed), SAMPLE_STEPS, 0, &diagnoser.limits);
     let violations =
         (0..SAMPLES).flat_map(|seed| sample(seed).violations).filter(|(own, _)| is_limit || *own == property);
-    let walked = violations
-        .filter_map(|(own, path)| lab.case(question.clone(), own, &subject.shortened(&subject.script(&path), own)));
-    let shortest = lab.searched(question.clone(), property, &Limits { states: Some(STATES), ..Limits::default() });
+    let walked = violations.filter_map(|(own, path)| {
+        diagnoser.case(question.clone(), own, &subject.shortened(&subject.script(&path), own))
+    });
+    let shortest =
+        diagnoser.searched(question.clone(), property, &Limits { states: Some(STATES), ..Limits::default() });
     let fits = |case: &Case| !is_limit || Limit::fitting(case).any(|limit| limit.name() == about);
     shortest.into_iter().chain(walked).find(fits)
 }

@@ -12,7 +12,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 
 use crate::bugs::{Known, is_modelled, lines};
-use crate::cause::{Case, Lab, Limit, Repair};
+use crate::cause::{Case, Diagnoser, Limit, Repair};
 use crate::embedded::Record;
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
@@ -59,16 +59,19 @@ fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
 
 /// The counterexample that the release's rules have in these stored bounds, if it has the limit's events.
 fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &Registry) -> Option<Case> {
-    let (protocol, lab, version) = (Name::of(&steps.configuration).protocol, Lab::quick(registry), release.to_string());
+    let (protocol, diagnoser, version) =
+        (Name::of(&steps.configuration).protocol, Diagnoser::quick(registry), release.to_string());
     let (subject, stored) = (registry.resolve(&steps.configuration).ok()?, Question::parse(&steps.configuration).ok()?);
     let base = Name { variant: &version, ..Name::of(&stored.base) }.to_string();
     let question = Question { base, rules: Release::of(protocol, &version)?.fixes(), ..stored };
     let property = subject.find_property(&steps.property).ok()?;
     let script = subject.script(&steps.path.parse().ok()?);
     let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
-    let case = lab.case(question.clone(), property, &script).or_else(|| lab.searched(question, property, &limits))?;
+    let case = diagnoser
+        .case(question.clone(), property, &script)
+        .or_else(|| diagnoser.searched(question, property, &limits))?;
     let fits = Limit::fitting(&case).any(|other| other.name() == limit.name());
-    (fits && limit.fix.as_ref().is_none_or(|fix| !lab.survives(&case, [fix]))).then_some(case)
+    (fits && limit.fix.as_ref().is_none_or(|fix| !diagnoser.survives(&case, [fix]))).then_some(case)
 }
 
 /// The counterexample that the release's rules have in the finding's bounds, if the finding's fix removes it.
@@ -77,8 +80,8 @@ pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registr
     if !finding.can_be_in(release) || !is_modelled(finding.protocol, release) {
         return None;
     }
-    let (subject, lab, version) =
-        (registry.find(finding.configuration).ok()?, Lab::quick(registry), release.to_string());
+    let (subject, diagnoser, version) =
+        (registry.find(finding.configuration).ok()?, Diagnoser::quick(registry), release.to_string());
     let base = Name { variant: &version, ..Name::of(finding.configuration) }.to_string();
     let property = subject.find_property(finding.properties[0]).ok()?;
     let script = subject.script(&finding.path.parse().expect("a finding has a valid path"));
@@ -86,6 +89,8 @@ pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registr
     let rules = Release::of(finding.protocol, &version)?.fixes();
     let question = Question { base, rules, ..Question::default() };
     let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
-    let case = lab.case(question.clone(), property, &script).or_else(|| lab.searched(question, property, &limits))?;
-    Repair::of(finding).is_none_or(|fix| !lab.survives(&case, [&fix])).then_some(case)
+    let case = diagnoser
+        .case(question.clone(), property, &script)
+        .or_else(|| diagnoser.searched(question, property, &limits))?;
+    Repair::of(finding).is_none_or(|fix| !diagnoser.survives(&case, [&fix])).then_some(case)
 }

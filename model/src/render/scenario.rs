@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_core::engine::facts::Facts;
+use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
 use fencepost_core::registry::names::Name;
@@ -67,7 +67,8 @@ pub(crate) fn unviolated(subject: &dyn Subject, path: &Indices) -> Vec<String> {
     if violated.is_empty() {
         sentences.push("This path violates no property.".to_owned());
     }
-    let rest = Unviolated::new(subject, Facts { failed: 0, ..subject.facts_after(&subject.script(path)) }, false);
+    let rest =
+        Unviolated::new(subject, PropertyFlags { failed: 0, ..subject.flags_after(&subject.script(path)) }, false);
     let mut unchecked = BTreeMap::<_, Vec<_>>::new();
     for property in subject.properties().iter().filter(|property| !violated.contains_key(property.id)) {
         if let Standing::Conditional(when) | Standing::NotChecked(when) = rest.standing(property.id) {

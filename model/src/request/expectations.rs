@@ -21,7 +21,7 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
     let (subject, mut expected) = (check.custom.subject.as_ref(), check.expected.clone());
     let mut all: Vec<_> = expected.causes.values().flatten().cloned().collect();
     let Ok(question) = Question::parse(subject.name()) else { return (expected, all) };
-    let lab = Story::lab(check.story.as_ref(), registry);
+    let diagnoser = Story::diagnoser(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
     let matrix = Matrix::embedded(check.custom.model());
     let row = matrix.row(check.custom.row_name()).filter(|_| check.file.is_none());
@@ -32,9 +32,9 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
             continue;
         }
         let has_name = |one: &Diagnosis, _: &Case| !one.cause.is_new() || is_asked && one.cause.repair().is_some();
-        let search = |question: &Question| check.violation(&lab, question, index, &limits);
+        let search = |question: &Question| check.violation(&diagnoser, question, index, &limits);
         let Causes { found, cut } = match search(&question) {
-            Ok(Some(first)) => Causes::behind(first, &lab, &search, &has_name),
+            Ok(Some(first)) => Causes::behind(first, &diagnoser, &search, &has_name),
             other => Causes { found: Vec::new(), cut: other.err() },
         };
         let is_named = !found.is_empty() && found.iter().all(|(one, violation)| has_name(one, violation));

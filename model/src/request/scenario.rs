@@ -154,7 +154,7 @@ impl Scenario {
     }
 
     pub(crate) fn cause(&self, registry: &Registry) -> Option<Diagnosis> {
-        Story::lab(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
+        Story::diagnoser(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
     }
 
     pub(crate) fn saved(&self, cause: Option<&Diagnosis>, registry: &Registry) -> Result<Saved, RenderError> {

@@ -9,7 +9,7 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::Tier;
 use fencepost_core::engine::runs::{Counted, Order, Shortest};
-use fencepost_core::engine::survey::{Request, Survey};
+use fencepost_core::engine::survey::{Request, SearchResult};
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::{Registry, Subject, UnknownName};
 use fencepost_fixtures::variants::KafkaRelease;
@@ -268,8 +268,8 @@ impl Search {
     }
 
     /// Searches the configuration, or takes its random walks. With the index of a property, the search checks only that
-    /// one, and ends at its violation. Only a search also returns a `Survey`, which holds the counterexample paths.
-    pub(crate) fn count(&self, subject: &dyn Subject, property: Option<usize>) -> (Counted, Option<Survey>) {
+    /// one, and ends at its violation. Only a search also returns a `SearchResult`, which holds the counterexample paths.
+    pub(crate) fn count(&self, subject: &dyn Subject, property: Option<usize>) -> (Counted, Option<SearchResult>) {
         let only = property.map(|index| 1 << index);
         let request = Request {
             properties: only.unwrap_or(u64::MAX),
@@ -281,7 +281,7 @@ impl Search {
         };
         let survey = subject.state_space().map(|space| space.survey(&request));
         let sample = || subject.count(Order::DepthFirst, 1, &self.limits, &self.progress);
-        let counted = survey.as_ref().map_or_else(sample, Survey::counted);
+        let counted = survey.as_ref().map_or_else(sample, SearchResult::counted);
         if survey.is_some()
             && counted.cut.is_some()
             && let Some(depth) = counted.progress.depth.checked_sub(1)
@@ -292,7 +292,7 @@ impl Search {
     }
 
     /// The shortest counterexample of a property that [`Self::count`] found violated.
-    pub(crate) fn shortest(&self, subject: &dyn Subject, survey: Option<&Survey>, property: usize) -> Shortest {
+    pub(crate) fn shortest(&self, subject: &dyn Subject, survey: Option<&SearchResult>, property: usize) -> Shortest {
         let again = || subject.shortest(property, &self.limits, &self.progress);
         survey.map_or_else(again, |survey| survey.shortest(property))
     }

@@ -158,19 +158,19 @@ impl BugRun {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cause::Lab;
+    use crate::cause::Diagnoser;
 
     /// A bug that Kafka has not fixed is a known limit.
     #[test]
     fn the_shortest_run_of_a_fixed_bug_has_that_bug_as_its_cause() {
         let registry = Registry::shipped();
-        let lab = Lab::quick(&registry);
+        let diagnoser = Diagnoser::quick(&registry);
         let fixed = history().bugs.iter().filter(|bug| !bug.fixed.is_empty());
         for bug in fixed.map(Known::Fixed).filter_map(NamedBug::of) {
             let Violation { subject, path, property } =
                 bug.shortest.open(&registry, &Limits::default()).expect("a run");
-            let case = lab.case_at(subject.as_ref(), &path, property).expect("a violation");
-            assert_eq!(lab.diagnose(&case).kafka_bug(), bug.past(), "{}", bug.name());
+            let case = diagnoser.case_at(subject.as_ref(), &path, property).expect("a violation");
+            assert_eq!(diagnoser.diagnose(&case).kafka_bug(), bug.past(), "{}", bug.name());
         }
     }
 }

@@ -10,7 +10,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::{NamedBug, Violation, designs, in_release};
 use crate::bugs::{is_modelled, lines};
-use crate::cause::{Case, Lab, Repair};
+use crate::cause::{Case, Diagnoser, Repair};
 
 impl NamedBug {
     /// For a bug in Kafka's history, the last release at which the design changes while it has the bug. `None` if no
@@ -48,6 +48,6 @@ impl NamedBug {
         let newer = newer.filter(|other| Repair::of_bug(other).is_some() && !other.is_withdrawn());
         question.rules.extend(newer.map(|other| (other.id.clone(), "undone".to_owned())));
         let script = own.stored_script(&path).ok()?;
-        Lab::quick(registry).case(question, own.find_property(shortest.property).ok()?, &script)
+        Diagnoser::quick(registry).case(question, own.find_property(shortest.property).ok()?, &script)
     }
 }

@@ -26,7 +26,7 @@ mod waits;
 
 use std::sync::Arc;
 
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::plot::{Played, Run};
 use fencepost_core::engine::script::Script;
 use fencepost_core::registry::custom::{Custom, Question, QuestionError};
@@ -40,7 +40,7 @@ pub(crate) use self::shipped::{shipped, stories_of};
 use self::syntax::Step;
 pub(crate) use self::syntax::Written;
 pub(crate) use self::vocabulary::{Vocabulary, vocabularies};
-use crate::cause::{Lab, Retelling};
+use crate::cause::{Diagnoser, Retelling};
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Deserialize, strum::Display, clap::ValueEnum)]
 #[serde(rename_all = "lowercase")]
@@ -197,14 +197,19 @@ impl Story {
     }
 
     /// True if a state of the story has other successors in `baseline`.
-    pub(crate) fn differs(&self, subject: &dyn Subject, baseline: &dyn Subject, limits: &Limits) -> Result<bool, Cut> {
+    pub(crate) fn differs(
+        &self,
+        subject: &dyn Subject,
+        baseline: &dyn Subject,
+        limits: &Limits,
+    ) -> Result<bool, StopReason> {
         let Played { differs, counted, .. } = self.search_beside(subject, Some(baseline), limits).0.played;
         counted.cut.filter(|_| !differs).map_or(Ok(differs), Err)
     }
 
     /// The experiments that name a cause. For a story, they confirm every fix on the story itself.
-    pub(crate) fn lab<'a>(story: Option<&'a Self>, registry: &'a Registry) -> Lab<'a> {
-        Lab { story: story.map(|story| story as _), ..Lab::quick(registry) }
+    pub(crate) fn diagnoser<'a>(story: Option<&'a Self>, registry: &'a Registry) -> Diagnoser<'a> {
+        Diagnoser { story: story.map(|story| story as _), ..Diagnoser::quick(registry) }
     }
 
     /// A heading for each step of the story that a run reaches, with the number of the model's steps before it.
@@ -223,10 +228,10 @@ impl Story {
 }
 
 impl Retelling for Story {
-    fn violation(&self, lab: &Lab<'_>, design: &Question, property: usize) -> Option<(Question, Script)> {
+    fn violation(&self, diagnoser: &Diagnoser<'_>, design: &Question, property: usize) -> Option<(Question, Script)> {
         let question = self.in_bounds(design);
-        let subject = lab.registry.customize(&question).ok()?.subject;
-        let run = self.play(subject.as_ref(), &lab.limits).violations.remove(&property)?;
+        let subject = diagnoser.registry.customize(&question).ok()?.subject;
+        let run = self.play(subject.as_ref(), &diagnoser.limits).violations.remove(&property)?;
         Some((question, subject.script(&run.path)))
     }
 }

@@ -8,7 +8,7 @@ use fencepost_core::engine::distributed::meet::Common;
 use fencepost_core::engine::distributed::settle::Explored;
 use fencepost_core::engine::distributed::team::{Shown, Task, Team, run};
 use fencepost_core::engine::distributed::{self};
-use fencepost_core::engine::limits::{Cut, Limits, Progress};
+use fencepost_core::engine::limits::{Limits, Progress, StopReason};
 use stateright::{Checker, Model};
 
 use crate::puzzle::Puzzle;
@@ -104,7 +104,7 @@ fn a_limit_ends_all_workers_without_a_verdict() {
     let team = local_team(2);
     let limits = Limits { states: Some(100), ..Limits::default() };
     let ran = run(&team, vec![task(Puzzle::up_to(9), Width::Short)], &common(&team), &limits, &Unseen).expect("run");
-    assert_eq!(ran.cut.map(|(cut, _)| cut), Some(Cut::States));
+    assert_eq!(ran.cut.map(|(cut, _)| cut), Some(StopReason::States));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests that fencepost's cached search agrees with Stateright's, and that `audit` catches a wrong `Reads`
 //! implementation.
 
-use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::limits::{Limits, Silent, StopReason};
 use fencepost_core::engine::protocol::Catalogue;
 use fencepost_core::engine::reads::{Hints, Reads, Scope};
 use fencepost_core::engine::state_space::StateSpace;
@@ -103,7 +103,7 @@ fn a_counterexample_from_a_wrong_declaration_is_not_reported() {
         (survey.cut, survey.violation(0).map(|path| path.steps()))
     };
     assert_eq!(search(Hidden::Nothing), (None, Some(6)));
-    assert_eq!(search(Hidden::TimersReadTheDesk), (Some(Cut::Panicked), None));
+    assert_eq!(search(Hidden::TimersReadTheDesk), (Some(StopReason::Panicked), None));
 }
 
 #[test]

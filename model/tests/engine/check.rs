@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
 use fencepost_model::testing::Matrix;
@@ -155,7 +155,7 @@ fn a_run_cut_short_exits_with_4_even_if_the_matrix_is_stale() {
     let limits = Limits { states: Some(10), ..Limits::default() };
     let checked = run(&Options { limits, ..options(directory.path()) }).expect("checked");
     assert_eq!(checked.exit_code, 4);
-    assert!(checked.report.verdicts.iter().any(|verdict| verdict.found == Answer::Cut(Cut::States)));
+    assert!(checked.report.verdicts.iter().any(|verdict| verdict.found == Answer::Cut(StopReason::States)));
     assert!(checked.table.contains("CUT SHORT"));
 }
 

@@ -6,7 +6,7 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::effort::{self, Prices};
-use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::limits::{Limits, Silent, StopReason};
 use fencepost_core::engine::survey::{Request, Strategy};
 use fencepost_core::registry::Registry;
 use serde_json::{Value, json};
@@ -77,7 +77,7 @@ fn the_symbolic_search_runs_until_the_time_limit() {
     let deadline = Instant::now() + Duration::from_secs(1);
     let limits = Limits { deadline: Some(deadline), ..Limits::default() };
     let survey = space.survey(&Request { strategy: Strategy::Beyond(100), ..Request::new(&limits, &Silent) });
-    assert_eq!(survey.cut, Some(Cut::Time));
+    assert_eq!(survey.cut, Some(StopReason::Time));
     assert!(Instant::now() >= deadline, "the search has ended early");
     assert!(survey.symbolic.is_some(), "the explicit search has had a part of the time");
 }
@@ -91,7 +91,7 @@ fn a_symbolic_search_that_is_cut_short_has_every_violation_up_to_its_depth() {
         let request = Request { strategy: Strategy::Beyond(100), ..Request::new(&limits, &Silent) };
         let space = subject.state_space().expect("a search");
         let survey = effort::within(Duration::from_millis(milliseconds), || space.survey(&request));
-        assert!(survey.cut == Some(Cut::Time) && survey.symbolic.is_some());
+        assert!(survey.cut == Some(StopReason::Time) && survey.symbolic.is_some());
         let is_deep_enough = survey.counted().progress.depth > 11;
         assert!(!is_deep_enough || survey.violation(zombie_commit).is_some());
         is_deep_enough

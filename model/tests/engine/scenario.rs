@@ -1,6 +1,6 @@
 //! A user's own steps and questions. `tests/browser` replays such steps on the reference.
 
-use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::limits::{Limits, Silent, StopReason};
 use fencepost_core::protocols::fencing::Fencing;
 use fencepost_core::protocols::replication::Replication;
 use fencepost_core::registry::Registry;
@@ -79,7 +79,7 @@ fn an_own_question_covers_the_initial_state_and_reports_a_limit_or_another_model
     let (registry, limits) = (Registry::shipped(), Limits { states: Some(10), ..Limits::default() });
     let ask = |answer| registry.shortest_path::<Replication>(THREE, &limits, |_, _| answer).expect("a configuration").1;
     assert_eq!(ask(true).path.map(|path| path.steps()), Some(0));
-    assert_eq!(ask(false).cut, Some(Cut::States));
+    assert_eq!(ask(false).cut, Some(StopReason::States));
     let other = registry.shortest_path::<Fencing>(THREE, &limits, |_, _| false);
     assert!(other.is_err_and(|error| error.contains("not a configuration of the model")));
 }

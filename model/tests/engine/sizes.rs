@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::engine::limits::{Cut, Limits, Progress};
+use fencepost_core::engine::limits::{Limits, Progress, StopReason};
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
@@ -163,7 +163,7 @@ fn every_question_gets_a_short_search_before_any_gets_a_long_one() {
     let options = Options { all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
     let results = execute(&items, &options, false, &watcher);
     let cuts: Vec<_> = results.iter().map(|one| one.counted.as_ref().expect("a count").cut).collect();
-    assert_eq!(cuts, [Some(Cut::Interrupted), Some(Cut::Interrupted), None]);
+    assert_eq!(cuts, [Some(StopReason::Interrupted), Some(StopReason::Interrupted), None]);
     let rejected = &results[1].shortest[&items[1].subject.find_property("S4").expect("a property")];
     assert_eq!((rejected.path.as_ref().map(|path| path.0.len() - 1), rejected.cut), (Some(6), None));
 }
@@ -184,7 +184,7 @@ fn with_a_time_limit_a_starter_question_ends_before_a_large_one_gets_the_rest() 
     let options = Options { all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
     let results = execute(&items, &options, false, &watcher);
     let cuts: Vec<_> = results.iter().map(|one| one.counted.as_ref().expect("a count").cut).collect();
-    assert_eq!(cuts, [Some(Cut::Interrupted), None]);
+    assert_eq!(cuts, [Some(StopReason::Interrupted), None]);
 }
 
 #[test]

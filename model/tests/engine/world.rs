@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::atomic::Ordering;
 
-use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::limits::{Limits, Silent, StopReason};
 use fencepost_core::engine::parity::{self, compare};
 use fencepost_core::engine::protocol::Protocol;
 use fencepost_core::engine::runs::{Order, count, shortest};
@@ -154,22 +154,22 @@ fn a_run_that_reaches_a_limit_is_reported_as_cut_short() {
     assert_eq!(all.cut, None);
 
     let states = Limits { states: Some(all.progress.unique - 1), ..Limits::default() };
-    assert_eq!(count(&protocol, Order::DepthFirst, 1, &states, &Silent).cut, Some(Cut::States));
+    assert_eq!(count(&protocol, Order::DepthFirst, 1, &states, &Silent).cut, Some(StopReason::States));
     let enough = Limits { states: Some(all.progress.unique), ..Limits::default() };
     assert_eq!(count(&protocol, Order::DepthFirst, 1, &enough, &Silent).cut, None);
 
     let time = Limits { deadline: Some(std::time::Instant::now()), ..Limits::default() };
-    assert_eq!(count(&protocol, Order::DepthFirst, 1, &time, &Silent).cut, Some(Cut::Time));
+    assert_eq!(count(&protocol, Order::DepthFirst, 1, &time, &Silent).cut, Some(StopReason::Time));
     let memory = Limits { memory_bytes: Some(1), ..Limits::default() };
-    assert_eq!(count(&protocol, Order::DepthFirst, 1, &memory, &Silent).cut, Some(Cut::Memory));
+    assert_eq!(count(&protocol, Order::DepthFirst, 1, &memory, &Silent).cut, Some(StopReason::Memory));
     let interrupted = Limits::default();
     interrupted.interrupted.store(true, Ordering::Relaxed);
-    assert_eq!(count(&protocol, Order::DepthFirst, 1, &interrupted, &Silent).cut, Some(Cut::Interrupted));
+    assert_eq!(count(&protocol, Order::DepthFirst, 1, &interrupted, &Silent).cut, Some(StopReason::Interrupted));
 
     // An incomplete search that finds no violation must not report that the property holds.
     let claim = &protocol.properties()[0];
     let cut = shortest(&protocol, claim, &states, &Silent);
-    assert_eq!((cut.path, cut.cut), (None, Some(Cut::States)));
+    assert_eq!((cut.path, cut.cut), (None, Some(StopReason::States)));
     let whole = shortest(&protocol, claim, &Limits::default(), &Silent);
     assert_eq!((whole.path, whole.cut), (None, None));
 }

@@ -3,10 +3,10 @@
 
 use std::sync::LazyLock;
 
-use fencepost_core::engine::facts::ones;
+use fencepost_core::engine::flags::ones;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::survey::{Request, Strategy, Survey};
+use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
 use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::{Registry, Subject};
 use proptest::prelude::{ProptestConfig, any, prop, proptest};
@@ -42,7 +42,7 @@ fn question(model: &str, (base, has_mutant): (Index, bool), changes: &[Change]) 
 }
 
 /// Compares a search that forgets for these properties with the `full` one.
-fn compare(subject: &dyn Subject, full: &Survey, properties: u64, strategy: Strategy) {
+fn compare(subject: &dyn Subject, full: &SearchResult, properties: u64, strategy: Strategy) {
     let (name, expected) = (subject.name(), full.counted());
     let limits = Limits { states: expected.cut.map(|_| STATES), ..Limits::default() };
     let request = Request { properties, strategy, forgets: true, ..Request::new(&limits, &Silent) };

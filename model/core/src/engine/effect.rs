@@ -11,8 +11,8 @@ use foldhash::HashSet;
 use foldhash::quality::FixedState;
 use stateright::Model;
 
-use super::facts::Facts;
-use super::limits::{Cut, Limits};
+use super::flags::PropertyFlags;
+use super::limits::{Limits, StopReason};
 use super::protocol::{Protocol, Walks};
 use super::simulate::Random;
 use super::world::{World, WorldState};
@@ -39,7 +39,7 @@ impl<P: Protocol> Pair<P> {
 
     /// The successors of a state in the order of its actions, or `None` if the two designs differ in that state.
     pub(crate) fn common_successors(&self, state: &WorldState<P>) -> Option<Vec<WorldState<P>>> {
-        let all = Facts { failed: u64::MAX, applied: u64::MAX };
+        let all = PropertyFlags { failed: u64::MAX, applied: u64::MAX };
         if all.of(&self.with, state) != all.of(&self.without, state) {
             return None;
         }
@@ -53,17 +53,17 @@ impl<P: Protocol> Pair<P> {
     }
 
     /// True if the designs differ in a state of these walks, or without walks, in any reachable state.
-    pub(crate) fn differs(&self, walks: Option<Walks>, limits: &Limits) -> Result<bool, Cut> {
+    pub(crate) fn differs(&self, walks: Option<Walks>, limits: &Limits) -> Result<bool, StopReason> {
         let search = || {
             Ok(self.starts_apart()
                 || self.differs_on(walks.unwrap_or(FIRST_WALKS), limits)?
                 || walks.is_none() && self.differs_anywhere(limits)?)
         };
-        catch_unwind(AssertUnwindSafe(search)).unwrap_or(Err(Cut::Panicked))
+        catch_unwind(AssertUnwindSafe(search)).unwrap_or(Err(StopReason::Panicked))
     }
 
     /// Makes the same choices as [`walks`](super::walks).
-    fn differs_on(&self, walks: Walks, limits: &Limits) -> Result<bool, Cut> {
+    fn differs_on(&self, walks: Walks, limits: &Limits) -> Result<bool, StopReason> {
         for number in 0..walks.number {
             limits.stopped().map_or(Ok(()), Err)?;
             let (mut random, mut state) = (Random::new(walks.seed, number), self.with.initial());
@@ -77,7 +77,7 @@ impl<P: Protocol> Pair<P> {
     }
 
     /// A depth-first search, which keeps only a fingerprint of most states.
-    fn differs_anywhere(&self, limits: &Limits) -> Result<bool, Cut> {
+    fn differs_anywhere(&self, limits: &Limits) -> Result<bool, StopReason> {
         let fingerprint = |state: &WorldState<P>| FixedState::default().hash_one(state);
         let mut open = vec![self.with.initial()];
         let (mut seen, mut expanded) = (open.iter().map(fingerprint).collect::<HashSet<_>>(), 0);

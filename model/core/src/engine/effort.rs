@@ -48,7 +48,7 @@ pub fn measured<T>(work: impl FnOnce() -> T) -> (T, Duration) {
     (result, SPENT.get().saturating_sub(before))
 }
 
-/// Runs `work`. Its searches end with `Cut::Time` once it has cost `budget`.
+/// Runs `work`. Its searches end with `StopReason::Time` once it has cost `budget`.
 pub fn within<T>(budget: Duration, work: impl FnOnce() -> T) -> T {
     let outer = LIMIT.replace(LIMIT.get().min(SPENT.get().saturating_add(budget)));
     let result = work();

@@ -15,7 +15,7 @@ use crate::engine::path::Indices;
 /// The reason why a search stopped before it was complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Cut {
+pub enum StopReason {
     /// The user pressed Ctrl-C.
     Interrupted,
     /// The time limit expired.
@@ -28,7 +28,7 @@ pub enum Cut {
     Panicked,
 }
 
-impl fmt::Display for Cut {
+impl fmt::Display for StopReason {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
             Self::Interrupted => "interrupted",
@@ -56,21 +56,21 @@ pub struct Limits {
 impl Limits {
     /// Returns the limit that has been reached, if any, given that the search has found `unique` states.
     #[must_use]
-    pub fn reached(&self, unique: u64) -> Option<Cut> {
+    pub fn reached(&self, unique: u64) -> Option<StopReason> {
         self.stopped().or(self.exceeded(unique)).or_else(|| {
             let limit = self.memory_bytes?;
-            (resident_bytes()? > limit).then_some(Cut::Memory)
+            (resident_bytes()? > limit).then_some(StopReason::Memory)
         })
     }
 
     /// Checks only the signal, the clock and the counted work, which is cheap.
     #[must_use]
-    pub fn stopped(&self) -> Option<Cut> {
+    pub fn stopped(&self) -> Option<StopReason> {
         if self.interrupted.load(Ordering::Relaxed) {
-            return Some(Cut::Interrupted);
+            return Some(StopReason::Interrupted);
         }
         let is_late = self.deadline.is_some_and(|deadline| Instant::now() >= deadline);
-        (is_late || super::effort::is_used_up()).then_some(Cut::Time)
+        (is_late || super::effort::is_used_up()).then_some(StopReason::Time)
     }
 
     /// Checks only the state limit.
@@ -78,8 +78,8 @@ impl Limits {
     /// It also applies to a finished search. Otherwise the result would depend on whether the search finished between
     /// two checks.
     #[must_use]
-    pub fn exceeded(&self, unique: u64) -> Option<Cut> {
-        self.states.is_some_and(|limit| unique > limit).then_some(Cut::States)
+    pub fn exceeded(&self, unique: u64) -> Option<StopReason> {
+        self.states.is_some_and(|limit| unique > limit).then_some(StopReason::States)
     }
 }
 

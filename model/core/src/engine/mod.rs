@@ -21,7 +21,7 @@ pub mod assertion;
 pub(crate) mod effect;
 pub mod effort;
 pub(crate) mod erased;
-pub mod facts;
+pub mod flags;
 pub mod limits;
 pub mod path;
 pub mod reads;

@@ -7,7 +7,7 @@ use foldhash::HashSet;
 use stateright::Model;
 
 use super::assertion::{FailedAssertion, with_steps, within};
-use super::facts::Facts;
+use super::flags::PropertyFlags;
 use super::limits::Limits;
 use super::path::Indices;
 use super::protocol::Protocol;
@@ -18,7 +18,7 @@ use super::world::{ActionOf, World};
 /// [`find`] searches this many states, and then takes this many random steps.
 const MOST_STATES: usize = 500_000;
 const STATES_BETWEEN_LIMITS: usize = 4096;
-const EVERYTHING: Facts = Facts { failed: u64::MAX, applied: u64::MAX };
+const EVERYTHING: PropertyFlags = PropertyFlags { failed: u64::MAX, applied: u64::MAX };
 
 /// Returns a shortest failure among the first states, or else one on a random walk.
 pub(crate) fn find<P: Protocol>(world: &World<P>, configuration: &str, limits: &Limits) -> Option<FailedAssertion> {

@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 use stateright::{Checker, Model, Property};
 
 use crate::engine::erased::ErasedWorld;
-use crate::engine::limits::{Cut, Limits, Observer, Progress, resident_bytes};
+use crate::engine::limits::{Limits, Observer, Progress, StopReason, resident_bytes};
 use crate::engine::path::Indices;
 use crate::engine::protocol::{Claim, Protocol};
 use crate::engine::world::{Control, World};
@@ -50,7 +50,7 @@ pub struct Counted {
     /// The description of an event whose handler neither changed state nor sent a message. This is a bug in the model.
     pub ignored: Option<String>,
     /// The reason why the search stopped early, if it did. The other fields are then incomplete.
-    pub cut: Option<Cut>,
+    pub cut: Option<StopReason>,
     /// The time and memory used.
     pub cost: Cost,
 }
@@ -119,7 +119,7 @@ pub struct Shortest {
     /// The number of states searched.
     pub progress: Progress,
     /// The reason why the search stopped early, if it did.
-    pub cut: Option<Cut>,
+    pub cut: Option<StopReason>,
     /// The time and memory used.
     pub cost: Cost,
 }
@@ -167,7 +167,7 @@ fn watch(
     control: &Control,
     limits: &Limits,
     observer: &dyn Observer,
-) -> (Progress, Option<Cut>) {
+) -> (Progress, Option<StopReason>) {
     let handles = checker.handles();
     let (sender, ended) = mpsc::channel();
     let waiter = std::thread::spawn(move || {
@@ -185,7 +185,7 @@ fn watch(
         match ended.recv_timeout(INTERVAL) {
             Ok(false) => break,
             Ok(true) | Err(RecvTimeoutError::Disconnected) => {
-                cut = Some(Cut::Panicked);
+                cut = Some(StopReason::Panicked);
                 break;
             }
             Err(RecvTimeoutError::Timeout) => {

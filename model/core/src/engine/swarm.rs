@@ -10,7 +10,7 @@ use smallvec::SmallVec;
 use stateright::Model;
 
 use super::assertion::with_steps;
-use super::facts::{Facts, ones};
+use super::flags::{PropertyFlags, ones};
 use super::limits::Limits;
 use super::path::{Indices, walk};
 use super::protocol::Protocol;
@@ -115,7 +115,7 @@ pub(crate) fn sample<P: Protocol>(
     (start, choice): (&Indices, Choice),
     random: &mut Random,
     steps: usize,
-    wanted: Facts,
+    wanted: PropertyFlags,
     limits: &Limits,
 ) -> Sample {
     let (mut sample, mut taken, starts) = (Sample::default(), 0, walk(world, start).expect("the path fits"));
@@ -128,9 +128,9 @@ pub(crate) fn sample<P: Protocol>(
         with_steps(&world.protocol, |so_far| {
             so_far.extend(starts[..kept].iter().filter_map(|(_, action)| *action));
             loop {
-                let facts = Facts { applied: wanted.applied & !sample.applied, ..wanted }.of(world, &state);
-                sample.applied |= facts.applied;
-                for property in ones(facts.failed) {
+                let flags = PropertyFlags { applied: wanted.applied & !sample.applied, ..wanted }.of(world, &state);
+                sample.applied |= flags.applied;
+                for property in ones(flags.failed) {
                     if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
                         sample.violations.insert(property, path.clone());
                     }

@@ -14,8 +14,8 @@ use std::time::Instant;
 use nohash_hasher::NoHashHasher;
 use stateright::Model;
 
-use crate::engine::facts::ones;
-use crate::engine::limits::{Cut, Limits, Observer, Progress};
+use crate::engine::flags::ones;
+use crate::engine::limits::{Limits, Observer, Progress, StopReason};
 use crate::engine::path::Indices;
 use crate::engine::protocol::{Claim, Protocol, Walks};
 use crate::engine::runs::{Cost, Counted, Shortest};
@@ -32,7 +32,7 @@ fn take<P: Protocol>(
     limits: &Limits,
     observer: &dyn Observer,
     mut each: impl FnMut(&WorldState<P>, &Indices) -> bool,
-) -> (Progress, Option<Cut>) {
+) -> (Progress, Option<StopReason>) {
     let hasher = super::world::STATE_HASHER;
     let mut seen = HashSet::<u64, BuildHasherDefault<NoHashHasher<u64>>>::default();
     let mut progress = Progress::default();
@@ -68,7 +68,7 @@ fn take<P: Protocol>(
         observer.progress(progress);
         limits.exceeded(progress.unique)
     };
-    let cut = catch_unwind(AssertUnwindSafe(walk_all)).unwrap_or(Some(Cut::Panicked));
+    let cut = catch_unwind(AssertUnwindSafe(walk_all)).unwrap_or(Some(StopReason::Panicked));
     (progress, cut)
 }
 

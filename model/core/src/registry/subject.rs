@@ -17,10 +17,10 @@ use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::Explored;
 use crate::engine::events::Observed;
-use crate::engine::facts::Facts;
 use crate::engine::fair::{Runs, Stall};
+use crate::engine::flags::PropertyFlags;
 use crate::engine::goals::{AimError, MissError, Sought};
-use crate::engine::limits::{Cut, Limits, Observer};
+use crate::engine::limits::{Limits, Observer, StopReason};
 use crate::engine::path::{Indices, PathError};
 use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Protocol, Tier, Walks};
@@ -154,7 +154,7 @@ pub trait Subject: Send + Sync {
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// Repeats a script with the same step numbers.
     fn repeated(&self, script: &Script) -> Timeline;
-    /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`Facts::applied`] to look for.
+    /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`PropertyFlags::applied`] to look for.
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
     /// True if the model states goals for fair runs.
     fn has_goals(&self) -> bool;
@@ -171,7 +171,7 @@ pub trait Subject: Send + Sync {
     /// The names of the events in the initial state of a path, and then in each step up to the property's verdict.
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>>;
     /// The violations, preconditions and left conditions in the state to which a script leads.
-    fn facts_after(&self, script: &Script) -> Facts;
+    fn flags_after(&self, script: &Script) -> PropertyFlags;
     /// See `simulate::random_path`.
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
     /// The model with its rules and bounds.
@@ -180,7 +180,7 @@ pub trait Subject: Send + Sync {
     fn graph(&self, most: usize) -> Option<Graph>;
     /// True if a state that this configuration's search or walks reach has other successors in `other`, which has the same
     /// model and bounds.
-    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, Cut>;
+    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, StopReason>;
     /// Changes the bounds of a protocol from another crate.
     fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
 }

@@ -23,10 +23,10 @@ use crate::engine::distributed::settle::{Explored, united};
 use crate::engine::effect::Pair;
 use crate::engine::erased::ErasedWorld;
 use crate::engine::events::Observed;
-use crate::engine::facts::Facts;
 use crate::engine::fair::{self, Runs, Stall};
+use crate::engine::flags::PropertyFlags;
 use crate::engine::goals::{self, AimError, MissError, Sought};
-use crate::engine::limits::{Cut, Limits, Observer};
+use crate::engine::limits::{Limits, Observer, StopReason};
 use crate::engine::path::{Indices, PathError, States, walk};
 use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Catalogue, Claim, Configuration, Protocol, Tier, Walks};
@@ -36,7 +36,7 @@ use crate::engine::script::{Script, Steering};
 use crate::engine::search::{self, Labels, Number, Visit};
 use crate::engine::simulate::{Random, random_path};
 use crate::engine::state_space::StateSpace;
-use crate::engine::survey::{Request, Survey};
+use crate::engine::survey::{Request, SearchResult};
 use crate::engine::swarm::{self, Choice, Sample};
 use crate::engine::timeline::Timeline;
 use crate::engine::verbs::{Move, Obstacle, Undone};
@@ -135,7 +135,7 @@ impl<P: Catalogue> Subject for Typed<P> {
 
     fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
         let Some(space) = self.state_space() else { return self.shortest_by_stateright(property, limits, observer) };
-        let enough = |survey: &Survey| survey.violation(property).is_some();
+        let enough = |survey: &SearchResult| survey.violation(property).is_some();
         let request = Request { properties: 1 << property, enough: &enough, ..Request::new(limits, observer) };
         space.survey(&request).shortest(property)
     }
@@ -303,7 +303,7 @@ impl<P: Catalogue> Subject for Typed<P> {
     }
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
-        let wanted = Facts { failed: u64::MAX, applied: unmet };
+        let wanted = PropertyFlags { failed: u64::MAX, applied: unmet };
         within(&self.0.name, || swarm::sample(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits))
     }
 
@@ -314,7 +314,7 @@ impl<P: Catalogue> Subject for Typed<P> {
     fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs {
         let (world, start) = (self.world(), (&Indices(vec![0]), Choice::Weighted));
         within(&self.0.name, || {
-            let walks = swarm::sample(&world, start, random, steps, Facts::default(), limits).paths;
+            let walks = swarm::sample(&world, start, random, steps, PropertyFlags::default(), limits).paths;
             fair::sample(&world, &walks, random)
         })
     }
@@ -348,10 +348,10 @@ impl<P: Catalogue> Subject for Typed<P> {
         events.of_path(model, &states, ahead)
     }
 
-    fn facts_after(&self, script: &Script) -> Facts {
+    fn flags_after(&self, script: &Script) -> PropertyFlags {
         let world = self.world();
         let states = Repetition::aligned(&world, &script.actions(&self.0.protocol));
-        Facts { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
+        PropertyFlags { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
     }
 
     fn serve(&self, address: SocketAddr) {
@@ -372,7 +372,7 @@ impl<P: Catalogue> Subject for Typed<P> {
         graph_of(&self.0.protocol, most)
     }
 
-    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, Cut> {
+    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, StopReason> {
         let other = other.protocol().downcast_ref().expect("both have the same model");
         Pair::new(&self.0.protocol, other).differs(self.0.walks, limits)
     }

@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::program;
 use fencepost_core::registry::shipped::Shipped;
 
@@ -22,7 +22,7 @@ use crate::render::trace;
 /// The command that goes on where a limit has ended the search.
 pub(super) fn sampling(run: &Run) -> Option<(&'static str, String)> {
     let (summary, program) = (run.summary(), program());
-    let is_cut = matches!(summary.found, Answer::Cut(cut) if cut != Cut::Panicked) && summary.unique > 1;
+    let is_cut = matches!(summary.found, Answer::Cut(cut) if cut != StopReason::Panicked) && summary.unique > 1;
     (is_cut && summary.simulated.is_none() && run.telling.is_none()).then(|| {
         ("To sample deeper states:", format!("{program} check {} --walks 10000 --seed 1", summary.configuration))
     })

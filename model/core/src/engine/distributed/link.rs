@@ -12,7 +12,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use timely::communication::allocator::zero_copy::stream::Stream;
 
-use crate::engine::limits::{Cut, Progress};
+use crate::engine::limits::{Progress, StopReason};
 
 /// The interval between heartbeats.
 pub(super) const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);
@@ -27,7 +27,7 @@ pub(super) enum Message {
     /// A heartbeat, with the sender's progress.
     Beat(Progress),
     /// The sender stops the search because of a limit or Ctrl-C.
-    Cut(Cut),
+    Cut(StopReason),
     /// The sender detected a failure in itself or in another process.
     Fault(String),
     /// The sender has finished normally.

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use timely::worker::Worker;
 
-use crate::engine::limits::{Cut, Limits, Progress};
+use crate::engine::limits::{Limits, Progress, StopReason};
 
 use super::hosts::Host;
 use super::link;
@@ -73,7 +73,7 @@ pub struct Ran {
     /// The finished tasks, in order.
     pub done: Vec<Done>,
     /// The reason for an early stop, if any, and the progress of the task that was running.
-    pub cut: Option<(Cut, Progress)>,
+    pub cut: Option<(StopReason, Progress)>,
 }
 
 /// A failure that leaves [`run`] without a result.

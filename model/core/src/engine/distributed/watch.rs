@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use timely::communication::WorkerGuards;
 
-use crate::engine::limits::{Cut, Limits, Progress};
+use crate::engine::limits::{Limits, Progress, StopReason};
 
 use super::link::{self, HEARTBEAT_INTERVAL, Message, PEER_TIMEOUT, Received};
 use super::live::Live;
@@ -166,7 +166,7 @@ impl Watch<'_> {
 
     fn end(
         mut self,
-        verdict: Result<(), Result<Cut, String>>,
+        verdict: Result<(), Result<StopReason, String>>,
         guards: Option<WorkerGuards<()>>,
     ) -> Result<Ran, TeamError> {
         let progress = self.progress();
@@ -188,7 +188,7 @@ impl Watch<'_> {
     }
 
     /// Handles an event on a peer's control connection. Returns the limit or error if the event ends the search.
-    fn received(&mut self, process: usize, received: Received) -> Option<Result<Cut, String>> {
+    fn received(&mut self, process: usize, received: Received) -> Option<Result<StopReason, String>> {
         let name = self.team.name(process);
         let link = self.links.iter_mut().find(|link| link.process == process)?;
         match received {

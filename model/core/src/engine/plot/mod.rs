@@ -16,7 +16,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 pub use self::graph::Run;
 pub(crate) use self::search::play;
 pub use self::search::{Blocked, Played};
-use super::facts::Facts;
+use super::flags::PropertyFlags;
 use super::verbs::{Move, Obstacle};
 
 /// A line of a story.
@@ -61,7 +61,7 @@ pub(crate) trait Stepper {
     /// Takes the action with this index, after [`Self::moves`].
     fn take(&mut self, action: usize) -> State;
     /// `wanted` never grows from one call to the next.
-    fn facts(&mut self, wanted: Facts) -> Facts;
+    fn flags(&mut self, wanted: PropertyFlags) -> PropertyFlags;
     fn obstacle(&self, verb: &str, arguments: &[&str]) -> Obstacle;
     /// See `Verbs::limit`.
     fn limit(&self, step: &Move) -> String;

@@ -11,8 +11,8 @@ use hashbrown::HashTable;
 
 use super::graph::{Edge, Graph, Node, Run, narrow};
 use super::{Plot, State, Stepper, Turn};
-use crate::engine::facts::{Facts, ones};
-use crate::engine::limits::{Cut, Limits, Progress};
+use crate::engine::flags::{PropertyFlags, ones};
+use crate::engine::limits::{Limits, Progress, StopReason};
 use crate::engine::runs::{Cost, Counted};
 use crate::engine::verbs::{By, Deviation, Move, Obstacle, Since};
 
@@ -109,7 +109,7 @@ struct Search<'a> {
     plot: &'a Plot<'a>,
     limits: &'a Limits,
     graph: Graph,
-    facts: Facts,
+    flags: PropertyFlags,
     entries: Vec<Vec<Entry>>,
     /// What each step does at the current position.
     turns: HashMap<Identity, Turn>,
@@ -123,13 +123,13 @@ struct Search<'a> {
 
 pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) -> Played {
     let (start, end) = (Instant::now(), plot.lines.len());
-    let (graph, facts, turns, identity, moves, blocked, idle, deviations) = Default::default();
+    let (graph, flags, turns, identity, moves, blocked, idle, deviations) = Default::default();
     let entries = vec![Vec::new(); end + 1];
     let mut search =
-        Search { model, plot, limits, graph, facts, entries, turns, identity, moves, blocked, idle, deviations };
+        Search { model, plot, limits, graph, flags, entries, turns, identity, moves, blocked, idle, deviations };
     let all_phases = AssertUnwindSafe(|| (0..=end).try_for_each(|position| search.phase(position)));
-    let cut = catch_unwind(all_phases).map_or(Some(Cut::Panicked), Result::err);
-    let Search { mut graph, facts: Facts { failed, applied }, blocked, idle, deviations, entries, .. } = search;
+    let cut = catch_unwind(all_phases).map_or(Some(StopReason::Panicked), Result::err);
+    let Search { mut graph, flags: PropertyFlags { failed, applied }, blocked, idle, deviations, entries, .. } = search;
     drop(entries);
     graph.told.sort_by_key(|(from, _)| *from);
     let reached = graph.nodes.last().map_or(0, |node| node.position as usize);
@@ -147,7 +147,7 @@ pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) ->
 
 impl Search<'_> {
     /// Adds the states that routine steps reach before a line, and then takes that line.
-    fn phase(&mut self, position: usize) -> Result<(), Cut> {
+    fn phase(&mut self, position: usize) -> Result<(), StopReason> {
         let (first, line, mut states) = (self.graph.nodes.len(), self.plot.lines.get(position), States::default());
         if position == 0 {
             states.number(&State::default());
@@ -160,10 +160,11 @@ impl Search<'_> {
         while let Some(&state) = states.all.get(self.graph.nodes.len() - first) {
             let node = self.graph.nodes.len();
             self.model.enter(&state);
-            let Facts { failed, applied } = self.model.facts(Facts { failed: u64::MAX, applied: !self.facts.applied });
+            let PropertyFlags { failed, applied } =
+                self.model.flags(PropertyFlags { failed: u64::MAX, applied: !self.flags.applied });
             let first_edge = narrow(self.graph.routine.len());
             self.graph.nodes.push(Node { violated: failed, position: narrow(position), first_edge, is_at_rest: false });
-            self.facts = Facts { failed: self.facts.failed | failed, applied: self.facts.applied | applied };
+            self.flags = PropertyFlags { failed: self.flags.failed | failed, applied: self.flags.applied | applied };
             self.expand(node, &state, Some((first, &mut states)), !waits);
             self.check_limits(node + 1)?;
         }
@@ -259,7 +260,7 @@ impl Search<'_> {
         }
     }
 
-    fn check_limits(&self, states: usize) -> Result<(), Cut> {
+    fn check_limits(&self, states: usize) -> Result<(), StopReason> {
         let cut = if states % STATES_PER_MEASUREMENT == 1 {
             let reserved = self.graph.nodes.len() as u64 * RESERVED_BYTES_PER_NODE;
             let memory_bytes = self.limits.memory_bytes.map(|limit| limit.saturating_sub(reserved));

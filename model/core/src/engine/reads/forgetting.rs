@@ -14,7 +14,7 @@
 //! shortest path stays the first. Only `Backlog` may remove steps, so no path comes from a search that uses it.
 
 use super::{Reads, declares_all};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, Envelope, World, WorldState};
 
@@ -90,9 +90,9 @@ pub(crate) fn bits_of<P: Protocol>(protocol: &P, ids: &str) -> u64 {
 }
 
 /// What a search evaluates for these properties: their violations, their antecedents, and every condition.
-pub(crate) fn facts_for<P: Protocol>(protocol: &P, properties: u64) -> Facts {
+pub(crate) fn flags_for<P: Protocol>(protocol: &P, properties: u64) -> PropertyFlags {
     let claims = u32::try_from(protocol.properties().len()).expect("each property has a bit");
-    Facts { failed: properties, applied: properties | u64::MAX.unbounded_shl(claims) }
+    PropertyFlags { failed: properties, applied: properties | u64::MAX.unbounded_shl(claims) }
 }
 
 /// A model's function, with what one search needs.

@@ -5,7 +5,7 @@ mod hints;
 
 use std::hash::Hash;
 
-pub(crate) use self::forgetting::{Forget, Forgetter, Forgetting, Needs, Piece, bits_of, facts_for};
+pub(crate) use self::forgetting::{Forget, Forgetter, Forgetting, Needs, Piece, bits_of, flags_for};
 pub use self::hints::Hints;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, Envelope};

@@ -13,11 +13,13 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Instant;
 
 use self::scout::{Scout, Walker};
-use super::limits::{Cut, Limits, Progress, Silent};
+use super::limits::{Limits, Progress, Silent, StopReason};
 use super::protocol::{Catalogue, Protocol};
 use super::reads::{Forgetter, Reads, UNDECLARED, declares_all};
 use super::runs::Cost;
-use super::survey::{Encodable, Forgetful, Reducible, Request, Searchable, Strategy, Survey, compare_lean, searchable};
+use super::survey::{
+    Encodable, Forgetful, Reducible, Request, SearchResult, Searchable, Strategy, compare_lean, searchable,
+};
 use super::symbolic::Symbolic;
 use super::world::World;
 
@@ -106,14 +108,14 @@ impl StateSpace {
         self.forgetful.iter().try_for_each(|forgetful| forgetful.audit(compared))?;
         let Ok(symbolic) = &self.symbolic else { return Ok(compared) };
         let (limits, within) = (Limits::default(), RefCell::new(Vec::new()));
-        let enough = |survey: &Survey| {
+        let enough = |survey: &SearchResult| {
             let (Progress { unique, depth, .. }, mut within) = (survey.progress, within.borrow_mut());
             if depth == within.len() as u64 && unique <= compared as u64 {
                 within.push(unique);
             }
             unique > compared as u64
         };
-        let mut explicit = Survey::default();
+        let mut explicit = SearchResult::default();
         self.explicit.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut explicit);
         symbolic.audit(&within.borrow())?;
         if let Some(reduced) = &self.reduced {
@@ -133,10 +135,10 @@ impl StateSpace {
     }
 
     /// Checks that a search which drops data has the results of the `full` one for these properties.
-    fn compare_results(&self, full: &Survey, request: &Request<'_>, properties: u64) -> Result<(), String> {
-        let mut lean = Survey::default();
+    fn compare_results(&self, full: &SearchResult, request: &Request<'_>, properties: u64) -> Result<(), String> {
+        let mut lean = SearchResult::default();
         self.run(request, None, &mut lean);
-        let [full, lean] = [full, &lean].map(Survey::counted);
+        let [full, lean] = [full, &lean].map(SearchResult::counted);
         if ((full.failed ^ lean.failed) | (full.applied ^ lean.applied)) & properties != 0 {
             return Err("the lean search has other property results; it drops data that a step reads".to_owned());
         }
@@ -167,17 +169,17 @@ impl StateSpace {
     }
 
     #[must_use]
-    pub fn survey(self, request: &Request<'_>) -> Survey {
+    pub fn survey(self, request: &Request<'_>) -> SearchResult {
         let start = Instant::now();
-        let mut survey = Survey::default();
+        let mut survey = SearchResult::default();
         let walker = if request.walks { self.walker.as_deref() } else { None };
         let scout = walker.map(|walker| Scout::new(walker, request.properties, request.limits, request.observer));
         let observer = scout.as_ref().map_or(request.observer, |scout| scout as _);
-        let has_all = |survey: &Survey| request.stops_at != 0 && request.stops_at & !survey.with_paths() == 0;
-        let enough = |survey: &Survey| has_all(survey) || (request.enough)(survey);
+        let has_all = |survey: &SearchResult| request.stops_at != 0 && request.stops_at & !survey.with_paths() == 0;
+        let enough = |survey: &SearchResult| has_all(survey) || (request.enough)(survey);
         let run = || self.run(&Request { observer, enough: &enough, ..*request }, scout.as_ref(), &mut survey);
         if catch_unwind(AssertUnwindSafe(run)).is_err() {
-            survey.cut = Some(Cut::Panicked);
+            survey.cut = Some(StopReason::Panicked);
             survey.drop_unverified(self.explicit.as_ref());
         }
         // A search that has enough must not report more on a machine whose walks got further.

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::limits::{Limits, Observer, Progress};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Catalogue;
@@ -40,7 +40,7 @@ impl<P: Catalogue> Walker for World<P> {
     fn walk(&self, batch: u64, open: u64, limits: &Limits) -> BTreeMap<usize, Indices> {
         // Some bugs need a very late message, and others need all faults close together.
         let choice = if batch.is_multiple_of(2) { Choice::Uniform } else { Choice::Weighted };
-        let (wanted, random) = (Facts { failed: open, applied: 0 }, &mut Random::new(0, batch));
+        let (wanted, random) = (PropertyFlags { failed: open, applied: 0 }, &mut Random::new(0, batch));
         let steps = usize::try_from(BATCH_STEPS).expect("a batch is small");
         swarm::sample(self, (&Indices(vec![0]), choice), random, steps, wanted, limits).violations
     }

@@ -6,16 +6,16 @@
 
 use super::StateSpace;
 use super::scout::Scout;
-use crate::engine::facts::Facts;
-use crate::engine::limits::{Cut, Limits};
-use crate::engine::survey::{Request, Searchable, Strategy, Survey};
+use crate::engine::flags::PropertyFlags;
+use crate::engine::limits::{Limits, StopReason};
+use crate::engine::survey::{Request, SearchResult, Searchable, Strategy};
 use crate::engine::symbolic::{Findings, Share, Symbolic, Task};
 
 /// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
 const RECOUNT_STATES: u64 = 20_000_000;
 
 impl StateSpace {
-    pub(super) fn run(&self, request: &Request<'_>, scout: Option<&Scout<'_>>, survey: &mut Survey) {
+    pub(super) fn run(&self, request: &Request<'_>, scout: Option<&Scout<'_>>, survey: &mut SearchResult) {
         if let Some(reduced) = &self.reduced
             && (request.lean || request.forgets || self.is_unlimited)
         {
@@ -35,7 +35,7 @@ impl StateSpace {
         let forced = request.strategy == Strategy::Symbolic;
         // Only the explicit search collects coverage labels, so it must visit at least `label_states` states first.
         let first_states = first_states.max(request.label_states as u64);
-        let enough = |survey: &Survey| survey.progress.unique > first_states || (request.enough)(survey);
+        let enough = |survey: &SearchResult| survey.progress.unique > first_states || (request.enough)(survey);
         explicit.search(&Request { enough: &enough, ..*request }, survey);
         if survey.cut.is_some() || !forced && (survey.complete || (request.enough)(survey)) {
             return;
@@ -44,8 +44,11 @@ impl StateSpace {
         // The symbolic search has no count until it ends, so the walks learn here that the question is large.
         request.observer.progress(survey.progress);
         // If the user has chosen the symbolic search, it finds its own counterexamples.
-        let known =
-            if forced { Facts::default() } else { Facts { failed: survey.with_paths(), applied: survey.applied } };
+        let known = if forced {
+            PropertyFlags::default()
+        } else {
+            PropertyFlags { failed: survey.with_paths(), applied: survey.applied }
+        };
         // A lean search is too large for the explicit one to repeat.
         let last = forced || request.lean;
         let limits = if last { request.limits.clone() } else { leaving_room(request.limits) };
@@ -72,12 +75,12 @@ impl StateSpace {
         let is_miscounted = findings.complete && findings.unmarked && request.stops_at == 0 && !request.forgets;
         let recount = is_miscounted && findings.progress.unique <= RECOUNT_STATES;
         let satisfied = cut.is_none() && (request.enough)(survey);
-        let falls_back = !last && !satisfied && cut.map_or(recount, |cut| cut == Cut::Memory);
+        let falls_back = !last && !satisfied && cut.map_or(recount, |cut| cut == StopReason::Memory);
 
         survey.cut = cut;
         survey.progress = findings.progress;
-        survey.proven = findings.facts.failed;
-        survey.applied = (known.applied | findings.facts.applied) & !findings.lean.unwrap_or(0);
+        survey.proven = findings.flags.failed;
+        survey.applied = (known.applied | findings.flags.applied) & !findings.lean.unwrap_or(0);
         survey.ignored = survey.ignored.take().or(findings.ignored.take());
         let complete = findings.complete;
         survey.symbolic = Some(findings);
@@ -88,18 +91,24 @@ impl StateSpace {
 
     /// Repeats the search with the explicit engine. If the symbolic search has decided every property, and is right about
     /// the count, this one only looks for the missing counterexamples.
-    fn fall_back(explicit: &dyn Searchable, request: &Request<'_>, survey: &mut Survey, decided: bool, recount: bool) {
-        let Survey { proven, announced, .. } = *survey;
-        let has_all_paths = |again: &Survey| proven & !again.with_paths() == 0;
-        let enough = |again: &Survey| decided && !recount && has_all_paths(again) || (request.enough)(again);
-        let again = Survey { kept: survey.kept.clone(), proven, announced, ..Survey::default() };
+    fn fall_back(
+        explicit: &dyn Searchable,
+        request: &Request<'_>,
+        survey: &mut SearchResult,
+        decided: bool,
+        recount: bool,
+    ) {
+        let SearchResult { proven, announced, .. } = *survey;
+        let has_all_paths = |again: &SearchResult| proven & !again.with_paths() == 0;
+        let enough = |again: &SearchResult| decided && !recount && has_all_paths(again) || (request.enough)(again);
+        let again = SearchResult { kept: survey.kept.clone(), proven, announced, ..SearchResult::default() };
         // The search writes to `survey`, so that its violations outlive a panic too.
         let first = std::mem::replace(survey, again);
         explicit.search(&Request { enough: &enough, ..*request }, survey);
         if decided && !survey.complete {
             survey.keep_violations();
             let cut = if has_all_paths(survey) { None } else { survey.cut };
-            *survey = Survey { kept: std::mem::take(&mut survey.kept), cut, ..first };
+            *survey = SearchResult { kept: std::mem::take(&mut survey.kept), cut, ..first };
         } else if !survey.complete {
             survey.progress.depth = survey.progress.depth.max(first.progress.depth);
         }

@@ -6,9 +6,9 @@ use stateright::Model;
 
 use super::rest::Graph;
 use super::space::{Expand, LabelSets, Space, Successors, fingerprint, narrow};
-use super::{Request, Searchable, Survey};
-use crate::engine::facts::Facts;
-use crate::engine::facts::ones;
+use super::{Request, SearchResult, Searchable};
+use crate::engine::flags::PropertyFlags;
+use crate::engine::flags::ones;
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::{Indices, walk};
 use crate::engine::protocol::Protocol;
@@ -28,7 +28,7 @@ pub(super) fn verify<P: Protocol>(world: &World<P>, property: usize, path: &Indi
 /// Audits the first `states` states of `space`. If `rest` is true, each must also be able to reach a quiescent (idle)
 /// state.
 pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usize, String> {
-    const ALL: Facts = Facts { failed: u64::MAX, applied: u64::MAX };
+    const ALL: PropertyFlags = PropertyFlags { failed: u64::MAX, applied: u64::MAX };
     let (world, mut expander) = (space.world(), space.expander());
     let protocol = &world.protocol;
     let (key, initial) = space.initial();
@@ -46,7 +46,7 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
         let differs = |what: &str| Err(format!("the cache has the wrong {what} in this state:\n{state:?}"));
         let mut next = Successors::default();
         expander.expand(&[node], ALL, &mut labels, &mut next);
-        if next.facts != [ALL.of(world, &state)] {
+        if next.flags != [ALL.of(world, &state)] {
             return differs("property results");
         }
         let mut actions = Vec::new();
@@ -83,7 +83,7 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
             }
         }
         if rest {
-            graph.add(world, &state, next.facts[0].failed != 0, &targets);
+            graph.add(world, &state, next.flags[0].failed != 0, &targets);
         }
         expander.accept(&mut next, &new);
         nodes.extend(next.nodes.into_iter().zip(new).filter_map(|(node, new)| new.then_some(node)));
@@ -101,12 +101,12 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
 pub(in crate::engine) fn compare_lean(
     full: &dyn Searchable,
     lean: &dyn Searchable,
-    audited: &Survey,
+    audited: &SearchResult,
 ) -> Result<(), String> {
     let limits = Limits::default();
-    let enough = |survey: &Survey| !audited.complete && survey.progress.depth >= audited.progress.depth;
+    let enough = |survey: &SearchResult| !audited.complete && survey.progress.depth >= audited.progress.depth;
     let [full, lean] = [full, lean].map(|space| {
-        let mut survey = Survey::default();
+        let mut survey = SearchResult::default();
         space.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut survey);
         survey
     });

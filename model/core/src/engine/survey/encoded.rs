@@ -6,7 +6,7 @@ use stateright::Model;
 use twox_hash::XxHash3_64;
 
 use super::space::{Expand, Key, LabelSets, Space, Successors};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::protocol::Protocol;
 use crate::engine::reads::{Forgetter, Piece};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -127,12 +127,12 @@ struct Expander<'a, P: Protocol> {
 }
 
 impl<P: Encodable> Expand<Node> for Expander<'_, P> {
-    fn expand(&mut self, nodes: &[Node], open: Facts, labels: &mut LabelSets, next: &mut Successors<Node>) {
+    fn expand(&mut self, nodes: &[Node], open: PropertyFlags, labels: &mut LabelSets, next: &mut Successors<Node>) {
         let Self { world, forgetter, states, actions, after } = self;
         states.resize_with(states.len().max(nodes.len()), || after.clone());
         let states = &mut states[..nodes.len()];
         nodes.iter().zip(&mut *states).for_each(|(node, state)| P::decode(Reader(node), state));
-        open.of_each(world, states, &mut next.facts);
+        open.of_each(world, states, &mut next.flags);
 
         let (mut steps, mut buffer): (usize, _) = (next.counts.iter().sum(), [0; MOST_BYTES]);
         for state in &*states {

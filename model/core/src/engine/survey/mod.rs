@@ -48,8 +48,8 @@ pub(crate) use self::hasher::Collector;
 pub(crate) use self::reduced::Reducible;
 pub(super) use self::searchable::Searchable;
 use self::space::StepAt;
-use super::facts::ones;
-use super::limits::{Cut, Limits, Observer, Progress};
+use super::flags::ones;
+use super::limits::{Limits, Observer, Progress, StopReason};
 use super::path::Indices;
 use super::runs::{Cost, Counted, Shortest};
 use super::symbolic::Findings;
@@ -72,7 +72,7 @@ pub struct Request<'a> {
     /// Labels are collected at least until this many states are known.
     pub label_states: usize,
     /// Returns true if the results so far are sufficient, which ends the search early.
-    pub enough: &'a dyn Fn(&Survey) -> bool,
+    pub enough: &'a dyn Fn(&SearchResult) -> bool,
     /// The properties whose verdicts the caller wants, if it needs no exact count of the states. The search ends when all
     /// of them have a counterexample.
     pub stops_at: u64,
@@ -114,10 +114,10 @@ impl<'a> Request<'a> {
 
 /// The results of one breadth-first search.
 #[derive(Default)]
-pub struct Survey {
+pub struct SearchResult {
     /// The state counts. Its `depth` counts only the depths at which all states were checked.
     pub(crate) progress: Progress,
-    pub cut: Option<Cut>,
+    pub cut: Option<StopReason>,
     pub(super) tree: tree::Tree,
     /// The first state that violates each property.
     pub(super) violations: BTreeMap<usize, u32>,
@@ -143,7 +143,7 @@ pub struct Survey {
     pub symbolic: Option<Findings>,
 }
 
-impl Survey {
+impl SearchResult {
     /// Returns the shortest path to a violation of the property with this index, if one was found.
     #[must_use]
     pub fn violation(&self, property: usize) -> Option<Indices> {

@@ -15,11 +15,11 @@ use std::sync::atomic::Ordering;
 use super::space::{Expand, Key, LabelSets, Recent, StepAt, Successors, narrow};
 use super::tree::Branches;
 use super::visited::{Mixed, SHARDS, Shard};
-use super::{Request, Searchable, Survey};
+use super::{Request, SearchResult, Searchable};
 use crate::engine::effort;
-use crate::engine::facts::Facts;
-use crate::engine::facts::ones;
-use crate::engine::limits::{Cut, Progress};
+use crate::engine::flags::PropertyFlags;
+use crate::engine::flags::ones;
+use crate::engine::limits::{Progress, StopReason};
 
 /// States per task: few enough for their successors to stay in the processor's cache.
 const TASK_STATES: usize = 256;
@@ -40,12 +40,12 @@ type Level<N> = VecDeque<Vec<N>>;
 struct Worker<'a, N> {
     expander: Box<dyn Expand<N> + 'a>,
     /// The property violations and preconditions that this thread has not yet found in any state.
-    open: Facts,
+    open: PropertyFlags,
     labels: LabelSets,
     recent: Option<Recent>,
     /// The number of distinct sets of coverage labels whose first step this thread has recorded.
     labels_placed: u32,
-    new_facts: Vec<(u32, Facts)>,
+    new_flags: Vec<(u32, PropertyFlags)>,
     new_labels: Vec<(u32, StepAt)>,
 }
 
@@ -66,9 +66,9 @@ pub(super) fn run<'a, N: Clone + Send>(
     model: &dyn Searchable,
     has_budgets: bool,
     new_expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
-    open: Facts,
+    open: PropertyFlags,
     request: &Request<'_>,
-    survey: &mut Survey,
+    survey: &mut SearchResult,
 ) {
     let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new(has_budgets)).collect();
     shards[Mixed::of(key).shard()].insert(Mixed::of(key));
@@ -80,7 +80,7 @@ pub(super) fn run<'a, N: Clone + Send>(
         if expanded >= watch_at {
             watch_at = expanded + WATCH_STATES;
             request.observer.progress(survey.progress);
-            let too_many = (survey.progress.unique > MOST_STATES).then_some(Cut::States);
+            let too_many = (survey.progress.unique > MOST_STATES).then_some(StopReason::States);
             survey.cut = request.limits.reached(survey.progress.unique).or(too_many);
         }
         survey.cut = survey.cut.or(request.limits.stopped()).or(request.limits.exceeded(survey.progress.unique));
@@ -222,14 +222,14 @@ fn run_together(mut jobs: Vec<Job<'_>>) {
 }
 
 impl<'a, N> Worker<'a, N> {
-    fn new(expander: Box<dyn Expand<N> + 'a>, open: Facts) -> Self {
+    fn new(expander: Box<dyn Expand<N> + 'a>, open: PropertyFlags) -> Self {
         Self {
             recent: (!expander.omits_duplicates()).then(Recent::new),
             expander,
             open,
             labels: LabelSets::default(),
             labels_placed: 0,
-            new_facts: Vec::new(),
+            new_flags: Vec::new(),
             new_labels: Vec::new(),
         }
     }
@@ -238,11 +238,11 @@ impl<'a, N> Worker<'a, N> {
         for block in task.blocks.drain(..) {
             self.expander.expand(&block, self.open, &mut self.labels, &mut task.next);
         }
-        for (state, facts) in (task.first..).zip(task.next.facts.drain(..)) {
-            if facts.failed & self.open.failed | facts.applied & self.open.applied != 0 {
-                self.open.failed &= !facts.failed;
-                self.open.applied &= !facts.applied;
-                self.new_facts.push((state, facts));
+        for (state, flags) in (task.first..).zip(task.next.flags.drain(..)) {
+            if flags.failed & self.open.failed | flags.applied & self.open.applied != 0 {
+                self.open.failed &= !flags.failed;
+                self.open.applied &= !flags.applied;
+                self.new_flags.push((state, flags));
             }
         }
         if self.labels.sets.len() > self.labels_placed as usize {
@@ -272,10 +272,10 @@ impl<'a, N> Worker<'a, N> {
         }
     }
 
-    fn report(&mut self, survey: &mut Survey) {
-        for (state, facts) in self.new_facts.drain(..) {
-            survey.applied |= facts.applied;
-            for property in ones(facts.failed) {
+    fn report(&mut self, survey: &mut SearchResult) {
+        for (state, flags) in self.new_flags.drain(..) {
+            survey.applied |= flags.applied;
+            for property in ones(flags.failed) {
                 let first = survey.violations.entry(property).or_insert(state);
                 *first = state.min(*first);
             }

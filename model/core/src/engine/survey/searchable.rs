@@ -8,11 +8,11 @@ use super::replayed::Replayed;
 use super::single::Single;
 use super::space::Space;
 use super::uncached::Uncached;
-use super::{Request, Survey, audit, pass};
-use crate::engine::facts::Facts;
+use super::{Request, SearchResult, audit, pass};
+use crate::engine::flags::PropertyFlags;
 use crate::engine::path::Indices;
 use crate::engine::protocol::Protocol;
-use crate::engine::reads::{Forgetter, Reads, facts_for};
+use crate::engine::reads::{Forgetter, Reads, flags_for};
 use crate::engine::world::{World, WorldState};
 
 /// A small state is always queued whole.
@@ -27,19 +27,19 @@ const LONG_QUEUE_BYTES: usize = 16 << 20;
 
 /// A representation of states, with its type hidden.
 pub(in crate::engine) trait Searchable {
-    fn search(&self, request: &Request<'_>, survey: &mut Survey);
+    fn search(&self, request: &Request<'_>, survey: &mut SearchResult);
     fn audit(&self, states: usize, rest: bool) -> Result<usize, String>;
     /// Takes a counterexample's steps without any cache, and panics unless they violate the property with this index.
     fn verify(&self, property: usize, path: &Indices);
 }
 
 impl<S: Space> Searchable for S {
-    fn search(&self, request: &Request<'_>, survey: &mut Survey) {
+    fn search(&self, request: &Request<'_>, survey: &mut SearchResult) {
         let open = match *request {
-            Request { properties, forgets: true, .. } => facts_for(&self.world().protocol, properties),
-            Request { properties, stops_at: 0, .. } => Facts { failed: properties, applied: properties },
+            Request { properties, forgets: true, .. } => flags_for(&self.world().protocol, properties),
+            Request { properties, stops_at: 0, .. } => PropertyFlags { failed: properties, applied: properties },
             // A verdict also needs the conditions that the run has left.
-            Request { properties, .. } => Facts { failed: properties, applied: u64::MAX },
+            Request { properties, .. } => PropertyFlags { failed: properties, applied: u64::MAX },
         };
         pass::run(self.initial(), self, self.has_budgets(), &|| Box::new(self.expander()), open, request, survey);
         survey.ignored = self.world().control.ignored.get().cloned();

@@ -4,7 +4,7 @@
 //! the branches of one phase better than those of all phases in a row.
 
 use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
@@ -46,7 +46,7 @@ impl<P: Protocol<ActorState: Copy>> Expand<P::ActorState> for Expander<'_, P> {
     fn expand(
         &mut self,
         locals: &[P::ActorState],
-        open: Facts,
+        open: PropertyFlags,
         labels: &mut LabelSets,
         next: &mut Successors<P::ActorState>,
     ) {
@@ -57,7 +57,7 @@ impl<P: Protocol<ActorState: Copy>> Expand<P::ActorState> for Expander<'_, P> {
         for (state, local) in states.iter_mut().zip(locals) {
             protocol.set_actor_state(&mut state.actors, 0, *local);
         }
-        open.of_each(world, states, &mut next.facts);
+        open.of_each(world, states, &mut next.flags);
 
         let start = next.nodes.len();
         for local in locals {

@@ -6,7 +6,7 @@ use foldhash::HashMap;
 
 use super::hasher::by_field;
 use super::visited::home;
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{World, WorldState};
 
@@ -41,7 +41,7 @@ pub(super) trait Expand<N>: Send {
     /// Appends the successors of `nodes` to `next`, in the order of their actions. It may omit successors that the
     /// search has already found, and property results that are not in `open` (those still wanted). Between calls,
     /// `open` never grows, and label collection never restarts once it has stopped.
-    fn expand(&mut self, nodes: &[N], open: Facts, labels: &mut LabelSets, next: &mut Successors<N>);
+    fn expand(&mut self, nodes: &[N], open: PropertyFlags, labels: &mut LabelSets, next: &mut Successors<N>);
 
     /// Learns which successors are new. This must happen before any of them is expanded.
     fn accept(&self, _next: &mut Successors<N>, _new: &[bool]) {}
@@ -66,8 +66,8 @@ pub(super) struct Taken {
 
 /// The result of expanding some states.
 pub(super) struct Successors<N> {
-    /// For each expanded state, `facts` has its property results and `counts` has its number of actions.
-    pub(super) facts: Vec<Facts>,
+    /// For each expanded state, `flags` has its property results and `counts` has its number of actions.
+    pub(super) flags: Vec<PropertyFlags>,
     pub(super) counts: Vec<usize>,
     /// The step that leads to each successor. Empty if no step was skipped, because the indices then match.
     pub(super) steps: Vec<Taken>,
@@ -80,7 +80,7 @@ pub(super) struct Successors<N> {
 impl<N> Default for Successors<N> {
     fn default() -> Self {
         Self {
-            facts: Vec::new(),
+            flags: Vec::new(),
             counts: Vec::new(),
             steps: Vec::new(),
             keys: Vec::new(),

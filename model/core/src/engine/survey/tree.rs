@@ -1,7 +1,7 @@
 //! How each state was first reached, in two bytes per state and one bit per step.
 
 use super::space::StepAt;
-use crate::engine::facts::ones;
+use crate::engine::flags::ones;
 use crate::engine::path::Indices;
 
 /// The steps from some consecutive states.

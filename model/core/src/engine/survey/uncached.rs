@@ -3,7 +3,7 @@
 use stateright::Model;
 
 use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, World, WorldState};
 
@@ -40,11 +40,11 @@ impl<P: Protocol> Expand<WorldState<P>> for Expander<'_, P> {
     fn expand(
         &mut self,
         states: &[WorldState<P>],
-        open: Facts,
+        open: PropertyFlags,
         labels: &mut LabelSets,
         next: &mut Successors<WorldState<P>>,
     ) {
-        open.of_each(self.world, states, &mut next.facts);
+        open.of_each(self.world, states, &mut next.flags);
         for state in states {
             self.world.actions(state, &mut self.actions);
             next.counts.push(self.actions.len());

@@ -14,7 +14,7 @@ use super::diagram::UNKNOWN;
 use super::levels::{Level, read_by};
 use super::memory::numbered_growth;
 use super::{Numbered, narrow, number};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::reads::{Forget, Forgetter, Hints, Needs, Piece, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 
@@ -85,7 +85,7 @@ pub(super) trait Actors {
     /// True if the properties may read the whole state while these messages are in flight, unless a set timer rules out
     /// quiescence (`Hints::is_busy`).
     fn reads_everything(&self, messages: &[u32]) -> bool;
-    fn facts(&self, state: &Parts, open: Facts) -> Facts;
+    fn flags(&self, state: &Parts, open: PropertyFlags) -> PropertyFlags;
     /// Takes `event` in `state`. Returns the bits that it sets in `WorldState::violated`, and those of these properties
     /// that then fail.
     fn violations(&self, state: &Parts, event: u32) -> (u32, u64);
@@ -334,7 +334,7 @@ impl<P: Reads> Actors for Typed<P> {
         self.world.protocol.network_view(&self.network(messages)).is_none()
     }
 
-    fn facts(&self, state: &Parts, open: Facts) -> Facts {
+    fn flags(&self, state: &Parts, open: PropertyFlags) -> PropertyFlags {
         open.of(&self.world, &self.assemble(state))
     }
 
@@ -347,7 +347,7 @@ impl<P: Reads> Actors for Typed<P> {
         before.violated = 0;
         let after = self.world.next_state(&before, self.actions[event as usize]).expect("the event is enabled");
         let marks = after.violated & self.marks();
-        (marks, Facts { failed: marks.into(), applied: 0 }.of(&self.world, &after).failed)
+        (marks, PropertyFlags { failed: marks.into(), applied: 0 }.of(&self.world, &after).failed)
     }
 
     fn parts_after(&mut self, path: &[usize]) -> Parts {
@@ -377,7 +377,7 @@ impl<P: Reads> Actors for Typed<P> {
     fn after(&self, path: &[usize], properties: u64) -> (usize, u64) {
         let (state, mut actions) = (self.walk(path), Vec::new());
         self.world.actions(&state, &mut actions);
-        (actions.len(), Facts { failed: properties, applied: 0 }.of(&self.world, &state).failed)
+        (actions.len(), PropertyFlags { failed: properties, applied: 0 }.of(&self.world, &state).failed)
     }
 
     fn describe(&self, state: &Parts) -> String {

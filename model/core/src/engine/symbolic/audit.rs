@@ -3,7 +3,7 @@
 use super::judge::Judged;
 use super::shortest::Breadth;
 use super::{Kind, Search, Stop, Symbolic};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::limits::{Limits, Silent};
 
 impl Symbolic {
@@ -38,13 +38,13 @@ impl Search<'_> {
 
     /// Describes a state whose property results differ from those of the state that stands for it.
     fn misjudged(&mut self, states: super::Node, judged: &mut Judged) -> Result<Option<String>, Stop> {
-        const ALL: Facts = Facts { failed: u64::MAX, applied: u64::MAX };
+        const ALL: PropertyFlags = PropertyFlags { failed: u64::MAX, applied: u64::MAX };
         let (representatives, mut difference) = (judged.representatives(&mut self.values), None);
         self.select(states, &mut |values, tuple| {
             let other: Vec<_> = tuple.iter().map(|value| representatives[*value as usize]).collect();
             if difference.is_none() && other != tuple && !values.reads_everything(&other) {
                 let [one, other] = [tuple, &other].map(|tuple| values.decode(tuple));
-                if values.actors.facts(&one, ALL) != values.actors.facts(&other, ALL) {
+                if values.actors.flags(&one, ALL) != values.actors.flags(&other, ALL) {
                     let [one, other] = [one, other].map(|state| values.actors.describe(&state));
                     difference = Some(format!(
                         "the properties tell these states apart, but the symbolic search does not; check \

@@ -10,7 +10,7 @@ use super::diagram::{EMPTY, Node};
 use super::judge::Views;
 use super::values::NOTHING;
 use super::{Search, Stop};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 
 /// What the wanted properties read, according to [`Hints`](crate::engine::reads::Hints).
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub(super) enum Focus {
     OneByOne,
 }
 
-/// Remembers the tuples that [`Search::focused_facts`] has evaluated.
+/// Remembers the tuples that [`Search::focused_flags`] has evaluated.
 pub(super) struct Focused {
     views: Views,
     seen: Node,
@@ -36,14 +36,19 @@ impl Focused {
 
 impl Search<'_> {
     /// Returns the results in `open` that are true in one of `states`. They must read only what the search's focus has.
-    pub(super) fn focused_facts(&mut self, states: Node, open: Facts, focused: &mut Focused) -> Result<Facts, Stop> {
+    pub(super) fn focused_flags(
+        &mut self,
+        states: Node,
+        open: PropertyFlags,
+        focused: &mut Focused,
+    ) -> Result<PropertyFlags, Stop> {
         let mut tuples = self.project(states, &mut focused.views);
         if self.focus == Focus::OneByOne {
             tuples = self.one_level_each(tuples);
         }
         let new = self.diagram.minus(tuples, focused.seen);
         focused.seen = self.diagram.union(focused.seen, new);
-        self.facts_of_each(new, open)
+        self.flags_of_each(new, open)
     }
 
     /// Replaces each tuple by one per lower level, in which the other lower levels have no message.
@@ -61,16 +66,16 @@ impl Search<'_> {
     }
 
     /// Returns the results in `open` that are true in one of `states` without a message and without a busy timer.
-    pub(super) fn facts_when_idle(&mut self, states: Node, open: Facts) -> Result<Facts, Stop> {
+    pub(super) fn flags_when_idle(&mut self, states: Node, open: PropertyFlags) -> Result<PropertyFlags, Stop> {
         let is_idle = |value: &u32| self.values.mail(*value) == NOTHING && !self.values.is_busy(*value);
         let idle = self.diagram.project(states, &mut |value| Some(value).filter(is_idle));
-        self.facts_of_each(idle, open)
+        self.flags_of_each(idle, open)
     }
 
-    fn facts_of_each(&mut self, tuples: Node, open: Facts) -> Result<Facts, Stop> {
-        let mut found = Facts::default();
+    fn flags_of_each(&mut self, tuples: Node, open: PropertyFlags) -> Result<PropertyFlags, Stop> {
+        let mut found = PropertyFlags::default();
         self.select(tuples, &mut |values, tuple| {
-            found.add(values.actors.facts(&values.decode(tuple), open.without(found)));
+            found.add(values.actors.flags(&values.decode(tuple), open.without(found)));
             false
         })?;
         Ok(found)

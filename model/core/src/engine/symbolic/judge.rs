@@ -14,7 +14,7 @@ use super::diagram::{EMPTY, END, Node, UNKNOWN};
 use super::focus::Focus;
 use super::values::Values;
 use super::{Search, Stop, narrow};
-use crate::engine::facts::{Facts, ones};
+use crate::engine::flags::{PropertyFlags, ones};
 
 /// The time that the properties take for one state, in the unit of `Diagram::work`.
 const STATE_WORK: u64 = 16;
@@ -24,7 +24,7 @@ const NO_IMAGE: u32 = UNKNOWN - 1;
 #[derive(Default)]
 pub(super) struct Judged {
     /// The violations and preconditions found so far. They remain if a limit stops the evaluation.
-    pub(super) found: Facts,
+    pub(super) found: PropertyFlags,
     views: Views,
     /// `seen` has the evaluated tuples of representative values. `exact` has those for which the properties may read
     /// the whole state, so that their states are visited one by one.
@@ -101,12 +101,12 @@ fn group(event: Event) -> Group {
 impl Search<'_> {
     /// Adds to `judged` the violations and preconditions in `open` that are true in at least one of `states`. It skips
     /// the combinations that `judged` has already seen.
-    pub(super) fn facts(&mut self, states: Node, mut open: Facts, judged: &mut Judged) -> Result<(), Stop> {
+    pub(super) fn flags(&mut self, states: Node, mut open: PropertyFlags, judged: &mut Judged) -> Result<(), Stop> {
         let found = &mut judged.found;
         let mut note = |values: &Values, tuple: &[u32]| {
-            let facts = values.actors.facts(&values.decode(tuple), open);
-            found.add(facts);
-            open = open.without(facts);
+            let flags = values.actors.flags(&values.decode(tuple), open);
+            found.add(flags);
+            open = open.without(flags);
         };
         let views = self.project(states, &mut judged.views);
         let new = self.diagram.minus(views, judged.seen);
@@ -127,10 +127,10 @@ impl Search<'_> {
         Ok(())
     }
 
-    /// The states that violate a property. [`Self::facts`] must have seen them.
+    /// The states that violate a property. [`Self::flags`] must have seen them.
     pub(super) fn violating(&mut self, states: Node, property: usize, judged: &mut Judged) -> Result<Node, Stop> {
-        let open = Facts { failed: 1 << property, applied: 0 };
-        let mut fails = |values: &Values, tuple: &[u32]| values.actors.facts(&values.decode(tuple), open).failed != 0;
+        let open = PropertyFlags { failed: 1 << property, applied: 0 };
+        let mut fails = |values: &Values, tuple: &[u32]| values.actors.flags(&values.decode(tuple), open).failed != 0;
         let views = self.project(states, &mut judged.views);
         let views = self.diagram.minus(views, judged.exact);
         let views = self.select(views, &mut fails)?;

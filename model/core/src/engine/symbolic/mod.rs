@@ -37,10 +37,10 @@ mod watch;
 pub(crate) use watch::Share;
 
 use super::effort;
-use super::facts::Facts;
-use super::limits::{Cut, Limits, Observer, Progress};
+use super::flags::PropertyFlags;
+use super::limits::{Limits, Observer, Progress, StopReason};
 use super::path::Indices;
-use super::reads::{Forgetter, Reads, bits_of, facts_for};
+use super::reads::{Forgetter, Reads, bits_of, flags_for};
 use super::world::World;
 use actors::{Actors, Typed};
 use diagram::{Diagram, Node};
@@ -59,7 +59,7 @@ pub(crate) struct Symbolic {
     step_properties: u64,
     by_actors: u64,
     one_by_one: u64,
-    /// The bits of the conditions in [`Facts::applied`].
+    /// The bits of the conditions in [`PropertyFlags::applied`].
     conditions: u64,
     /// If a lean search applies, the properties that it cannot check, one bit each.
     pub(crate) lean: Option<u64>,
@@ -82,7 +82,7 @@ struct Kind {
 pub(crate) struct Task {
     pub(crate) properties: u64,
     /// The properties that already have a counterexample, and those that are known to be exercised.
-    pub(crate) known: Facts,
+    pub(crate) known: PropertyFlags,
     /// See `Request::forgets`.
     pub(crate) forgets: bool,
 }
@@ -91,8 +91,8 @@ pub(crate) struct Task {
 #[derive(Default)]
 pub struct Findings {
     pub(crate) progress: Progress,
-    pub(crate) facts: Facts,
-    /// True if `progress` and `facts` cover all reachable states.
+    pub(crate) flags: PropertyFlags,
+    /// True if `progress` and `flags` cover all reachable states.
     pub(crate) complete: bool,
     /// True if a step that reads a second actor violates a property. The explicit search then counts more states.
     pub unmarked: bool,
@@ -107,7 +107,7 @@ pub(crate) type Found<'a> = &'a mut dyn FnMut(usize, Indices, u64) -> bool;
 
 /// Why the search ended early.
 enum Stop {
-    Cut(Cut),
+    Cut(StopReason),
     /// The caller needs no further results.
     Enough,
 }
@@ -121,7 +121,7 @@ impl Symbolic {
         let hints = protocol.hints();
         let lean = hints.forgetting.backlog_readers.map(|ids| bits_of(&protocol, ids));
         let [by_actors, one_by_one] = [hints.by_actors, hints.one_by_one].map(|ids| bits_of(&protocol, ids));
-        let conditions = facts_for(&protocol, 0).applied;
+        let conditions = flags_for(&protocol, 0).applied;
         let (peers, step_properties) = (hints.peers, hints.step_properties.into());
         let start = move |Kind { kept_for, is_lean, has_channels }| {
             let levels = levels::with_channels(&order, if has_channels { peers } else { 0 });
@@ -155,7 +155,7 @@ impl Symbolic {
         observer: &dyn Observer,
         findings: &mut Findings,
         found: Found<'_>,
-    ) -> Option<Cut> {
+    ) -> Option<StopReason> {
         let properties = properties & !findings.lean.unwrap_or(0);
         let for_paths = Kind { kept_for: forgets.then_some(properties), ..Kind::default() };
         let is_lean =
@@ -176,7 +176,7 @@ impl Symbolic {
         let antecedents = if forgets { properties & !self.conditions & !known.applied } else { !self.conditions };
         let result = search.decide(properties, [antecedents, self.conditions], findings).and_then(|wide| {
             search.diagram = Diagram::new();
-            search.open &= findings.facts.failed;
+            search.open &= findings.flags.failed;
             let mut breadth = search.early.take().unwrap_or_else(breadth);
             while search.open != 0 {
                 assert!(!breadth.has_visited_all(), "the breadth-first search reaches every violation");
@@ -185,7 +185,7 @@ impl Symbolic {
             Ok(())
         });
         findings.progress = if findings.complete { search.progress } else { search.progress_so_far() };
-        findings.facts.failed |= search.proven;
+        findings.flags.failed |= search.proven;
         findings.ignored = search.values.actors.ignored();
         if let Err(Stop::Cut(cut)) = result { Some(cut) } else { None }
     }
@@ -249,7 +249,7 @@ impl<'a> Search<'a> {
         Progress { unique: self.progress.unique.max(self.least_states), ..self.progress }
     }
 
-    /// Fills in `findings`, also for these bits of [`Facts::applied`]. Returns the properties violated by a step that reads a
+    /// Fills in `findings`, also for these bits of [`PropertyFlags::applied`]. Returns the properties violated by a step that reads a
     /// second actor.
     fn decide(
         &mut self,
@@ -264,36 +264,41 @@ impl<'a> Search<'a> {
         self.progress.generated = self.steps_from(reachable).saturating_add(1);
         self.limits.exceeded(self.progress.unique).map_or(Ok(()), |cut| Err(Stop::Cut(cut)))?;
 
-        self.judge(reachable, [antecedents, conditions], &mut findings.facts)?;
+        self.judge(reachable, [antecedents, conditions], &mut findings.flags)?;
         let wide = self.wide_violations(reachable, properties & self.step_properties)?;
         findings.unmarked = !wide.is_empty();
         let by_wide_steps = wide.keys().map(|property| 1 << property).sum::<u64>();
-        findings.facts.failed |= by_wide_steps;
-        findings.facts.applied |= by_wide_steps;
+        findings.flags.failed |= by_wide_steps;
+        findings.flags.applied |= by_wide_steps;
         findings.complete = true;
         Ok(by_wide_steps)
     }
 
     /// Adds the open properties that fail in `states` to `found`, and those of the antecedents and conditions that are met.
-    fn judge(&mut self, states: Node, [antecedents, conditions]: [u64; 2], found: &mut Facts) -> Result<(), Stop> {
+    fn judge(
+        &mut self,
+        states: Node,
+        [antecedents, conditions]: [u64; 2],
+        found: &mut PropertyFlags,
+    ) -> Result<(), Stop> {
         let (failed, focused) = (self.open, &mut Focused::new(self.focus));
         let rest = match self.focus {
-            Focus::Everything => Facts { failed, applied: antecedents | conditions },
+            Focus::Everything => PropertyFlags { failed, applied: antecedents | conditions },
             Focus::Actors => {
-                *found = self.focused_facts(states, Facts { failed, applied: conditions }, focused)?;
+                *found = self.focused_flags(states, PropertyFlags { failed, applied: conditions }, focused)?;
                 if antecedents == 0 {
                     return Ok(());
                 }
-                Facts { failed: 0, applied: antecedents }
+                PropertyFlags { failed: 0, applied: antecedents }
             }
             Focus::OneByOne => {
-                *found = self.focused_facts(states, Facts { failed, applied: antecedents }, focused)?;
-                found.add(self.facts_when_idle(states, Facts { failed: 0, applied: conditions })?);
+                *found = self.focused_flags(states, PropertyFlags { failed, applied: antecedents }, focused)?;
+                found.add(self.flags_when_idle(states, PropertyFlags { failed: 0, applied: conditions })?);
                 return Ok(());
             }
         };
         let mut judged = Judged::default();
-        let result = self.facts(states, rest, &mut judged);
+        let result = self.flags(states, rest, &mut judged);
         found.add(judged.found);
         result
     }

@@ -11,7 +11,7 @@ use super::judge::Judged;
 use super::saturation::Moves;
 use super::values::{NOTHING, Values};
 use super::{Search, Stop};
-use crate::engine::facts::{Facts, ones};
+use crate::engine::flags::{PropertyFlags, ones};
 use crate::engine::path::Indices;
 
 /// Stands for "any step of this level or below" where an operation is expected.
@@ -95,9 +95,9 @@ impl Search<'_> {
         let (frontier, states) = self.next_layer(breadth)?;
         let Breadth { layers, judged, focused, .. } = breadth;
         self.least_states = self.least_states.max(states);
-        let open = Facts { failed: self.open, applied: 0 };
-        if self.focus == Focus::Everything || self.focused_facts(frontier, open, focused)?.failed != 0 {
-            self.facts(frontier, open, judged)?;
+        let open = PropertyFlags { failed: self.open, applied: 0 };
+        if self.focus == Focus::Everything || self.focused_flags(frontier, open, focused)?.failed != 0 {
+            self.flags(frontier, open, judged)?;
         }
         for property in ones(judged.found.failed & self.open) {
             self.proven |= 1 << property;

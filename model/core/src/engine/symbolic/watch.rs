@@ -2,7 +2,7 @@
 
 use super::{Search, Stop};
 use crate::engine::effort;
-use crate::engine::limits::{Cut, resident_bytes};
+use crate::engine::limits::{StopReason, resident_bytes};
 
 /// The work between two checks of the limits. It takes about two milliseconds.
 const WATCH_WORK: u64 = 1 << 15;
@@ -66,7 +66,7 @@ impl Search<'_> {
         let needed = resident + self.diagram.growth() + self.values.growth() + self.values.len() * JUDGE_BYTES;
         let limit = self.memory_limit();
         if needed > limit - RESERVE_BYTES.min(limit / 8) {
-            return Err(Stop::Cut(Cut::Memory));
+            return Err(Stop::Cut(StopReason::Memory));
         }
         let mut room = (limit - limit / 4).saturating_sub(needed);
         if room == 0 {

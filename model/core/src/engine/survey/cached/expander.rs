@@ -6,7 +6,7 @@ use super::interner::Codes;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{NETWORK, Node, Tables, VIOLATED, sleep};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::reads::Reads;
 use crate::engine::survey::space::{Expand, Key, LabelSets, Successors, Taken, narrow};
 
@@ -17,7 +17,7 @@ pub(super) struct Expander<'a> {
     codes: Codes<'a, 8>,
     actions: Actions,
     /// Caches the property results. The key is what the properties read of each actor and of the network.
-    facts: Memo<8, Facts>,
+    flags: Memo<8, PropertyFlags>,
     /// Caches handler results. The key is the event, its actor's state, and the state of the other actor that it reads.
     steps: Memo<3, Step>,
     /// Caches how a step changes the network. The key is the network, the delivered message and the sent messages.
@@ -29,11 +29,11 @@ pub(super) struct Expander<'a> {
 }
 
 impl Expand<Node> for Expander<'_> {
-    fn expand(&mut self, nodes: &[Node], open: Facts, labels: &mut LabelSets, next: &mut Successors<Node>) {
+    fn expand(&mut self, nodes: &[Node], open: PropertyFlags, labels: &mut LabelSets, next: &mut Successors<Node>) {
         let misses = self.misses.as_mut();
         self.actions.look_up(nodes, misses);
-        self.actions.views(nodes, &mut self.facts.keys);
-        next.facts.extend_from_slice(self.facts.resolve(&mut |at, _| misses.facts(&nodes[at].parts, open)));
+        self.actions.views(nodes, &mut self.flags.keys);
+        next.flags.extend_from_slice(self.flags.resolve(&mut |at, _| misses.flags(&nodes[at].parts, open)));
 
         let (first_state, first_step) = (narrow(next.counts.len()), narrow(next.counts.iter().sum()));
         let chosen = self.actions.choose(nodes, &mut next.counts);
@@ -97,7 +97,7 @@ impl<'a> Expander<'a> {
             prunes: P::PRUNES,
             codes: Codes::new(&tables.bits),
             actions: Actions::new(tables.actors().map(|actor| tables.world.protocol.timers_read(actor)).collect()),
-            facts: Memo::default(),
+            flags: Memo::default(),
             steps: Memo::default(),
             networks: Memo::default(),
             unneeded: Memo::default(),

@@ -9,7 +9,7 @@ use super::actions::{Enabled, Lists};
 use super::event::Event;
 use super::sleep::Awake;
 use super::{Events, NETWORK, Parts, Tables};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::reads::Reads;
 use crate::engine::survey::space::{LabelSets, narrow};
 use crate::engine::world::{Action, Network, WorldState};
@@ -29,7 +29,7 @@ pub(super) struct Step {
 /// Hides the protocol's types, so that the caches are compiled only once.
 pub(super) trait Compute: Send {
     fn enabled(&mut self, node: &Parts, part: usize, lists: &mut Lists) -> Enabled;
-    fn facts(&mut self, node: &Parts, open: Facts) -> Facts;
+    fn flags(&mut self, node: &Parts, open: PropertyFlags) -> PropertyFlags;
     fn step(&mut self, node: &Parts, event: Event, labels: &mut LabelSets) -> Step;
     /// Applies a step's delivered and sent messages to a network. Returns the XOR of the old and new networks' numbers.
     fn network(&self, inputs: [u32; 3]) -> u32;
@@ -108,7 +108,7 @@ impl<P: Reads> Compute for Misses<'_, P> {
         Enabled { start, count, view: *tables.locals[part].data(node[part]) }
     }
 
-    fn facts(&mut self, node: &Parts, open: Facts) -> Facts {
+    fn flags(&mut self, node: &Parts, open: PropertyFlags) -> PropertyFlags {
         self.load(node);
         open.of(&self.tables.world, &self.state)
     }

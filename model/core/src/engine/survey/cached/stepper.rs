@@ -8,7 +8,7 @@ use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{Events, NETWORK, Parts, Tables, VIOLATED};
 use crate::engine::effect::Pair;
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::limits::Limits;
 use crate::engine::path::walk;
 use crate::engine::plot::{self, Played, Plot, Stepper};
@@ -35,7 +35,7 @@ pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> 
         actions: Vec::new(),
         unlimited_actions: Vec::new(),
         events: HashMap::default(),
-        facts: Memo::default(),
+        flags: Memo::default(),
         steps: Memo::default(),
         networks: Memo::default(),
         pruned: Memo::default(),
@@ -84,7 +84,7 @@ struct Cached<'a, P: Reads> {
     unlimited_actions: Vec<ActionOf<P>>,
     /// The tables have these numbers too, but behind a lock.
     events: HashMap<ActionOf<P>, Event>,
-    facts: Memo<8, Facts>,
+    flags: Memo<8, PropertyFlags>,
     steps: Memo<3, Step>,
     networks: Memo<3, u32>,
     pruned: Memo<2, u32>,
@@ -137,13 +137,13 @@ impl<P: Reads> Stepper for Cached<'_, P> {
         next
     }
 
-    fn facts(&mut self, wanted: Facts) -> Facts {
+    fn flags(&mut self, wanted: PropertyFlags) -> PropertyFlags {
         let Self { tables, parts, .. } = self;
         let mut views = [*tables.networks.data(parts[NETWORK]), 0, 0, 0, 0, 0, 0, parts[VIOLATED]];
         for ((view, locals), part) in views[1..].iter_mut().zip(&tables.locals).zip(*parts) {
             *view = *locals.data(part);
         }
-        self.facts.get(views, || wanted.of(&tables.world, &self.state))
+        self.flags.get(views, || wanted.of(&tables.world, &self.state))
     }
 
     fn obstacle(&self, verb: &str, arguments: &[&str]) -> Obstacle {

@@ -7,9 +7,9 @@ use std::mem::discriminant;
 use foldhash::HashSet;
 
 use super::actions_of;
-use crate::engine::facts::{Facts, ones};
+use crate::engine::flags::{PropertyFlags, ones};
 use crate::engine::protocol::Protocol;
-use crate::engine::reads::{Forgetter, Piece, Reads, bits_of, facts_for};
+use crate::engine::reads::{Forgetter, Piece, Reads, bits_of, flags_for};
 use crate::engine::survey::hasher::by_field;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
@@ -24,7 +24,7 @@ pub(super) fn run<P: Reads>(world: &World<P>, forgetter: &Forgetter<P>, states: 
     {
         return Ok(());
     }
-    let open = facts_for(protocol, forgetter.needs.properties);
+    let open = flags_for(protocol, forgetter.needs.properties);
     let [by_actors, one_by_one] = [hints.by_actors, hints.one_by_one].map(|ids| bits_of(protocol, ids) & open.failed);
     let story = P::VERBS
         .filter(|_| forgetter.needs.tells_story)
@@ -42,15 +42,15 @@ pub(super) fn run<P: Reads>(world: &World<P>, forgetter: &Forgetter<P>, states: 
         if full.violated & !hints.step_properties != 0 {
             return Err(format!("a step violates a property that `Hints::step_properties` lacks:\n{full:?}"));
         }
-        let facts = open.of(world, &full);
-        if by_actors != 0 && !is_judged_by_actors(world, &full, by_actors, facts) {
+        let flags = open.of(world, &full);
+        if by_actors != 0 && !is_judged_by_actors(world, &full, by_actors, flags) {
             return Err(format!("a property or a condition reads more than `Hints::by_actors` says:\n{full:?}"));
         }
-        if one_by_one != 0 && !is_judged_one_by_one(world, &full, one_by_one, facts) {
+        if one_by_one != 0 && !is_judged_one_by_one(world, &full, one_by_one, flags) {
             return Err(format!("a property or a condition reads more than `Hints::one_by_one` says:\n{full:?}"));
         }
-        let kept = if lean == full { facts } else { open.of(world, &lean) };
-        if let Some(index) = ones((facts.failed ^ kept.failed) | (facts.applied ^ kept.applied)).next() {
+        let kept = if lean == full { flags } else { open.of(world, &lean) };
+        if let Some(index) = ones((flags.failed ^ kept.failed) | (flags.applied ^ kept.applied)).next() {
             let name = protocol.properties().get(index).map_or("a condition", |claim| claim.name());
             return differs(&format!("the result of {name}"));
         }
@@ -113,27 +113,37 @@ fn events<P: Protocol>(protocol: &P, before: &WorldState<P>, action: &ActionOf<P
     protocol.events().map_or(0, |events| events.of_step(protocol, before, action, after))
 }
 
-/// True if `facts`, the results of the whole state, agree with `Hints::by_actors`, which lists these properties.
-fn is_judged_by_actors<P: Protocol>(world: &World<P>, state: &WorldState<P>, properties: u64, facts: Facts) -> bool {
-    let (conditions, mut actors) = (facts_for(&world.protocol, 0).applied, state.clone());
+/// True if `flags`, the results of the whole state, agree with `Hints::by_actors`, which lists these properties.
+fn is_judged_by_actors<P: Protocol>(
+    world: &World<P>,
+    state: &WorldState<P>,
+    properties: u64,
+    flags: PropertyFlags,
+) -> bool {
+    let (conditions, mut actors) = (flags_for(&world.protocol, 0).applied, state.clone());
     actors.network.clear();
-    Facts { failed: properties, applied: conditions }.of(world, &actors)
-        == Facts { failed: facts.failed & properties, applied: facts.applied & conditions }
+    PropertyFlags { failed: properties, applied: conditions }.of(world, &actors)
+        == PropertyFlags { failed: flags.failed & properties, applied: flags.applied & conditions }
 }
 
-/// True if `facts`, the results of the whole state, agree with `Hints::one_by_one`, which lists these properties.
-fn is_judged_one_by_one<P: Reads>(world: &World<P>, state: &WorldState<P>, properties: u64, facts: Facts) -> bool {
-    let (protocol, mut part, mut found) = (&world.protocol, world.initial(), Facts::default());
+/// True if `flags`, the results of the whole state, agree with `Hints::one_by_one`, which lists these properties.
+fn is_judged_one_by_one<P: Reads>(
+    world: &World<P>,
+    state: &WorldState<P>,
+    properties: u64,
+    flags: PropertyFlags,
+) -> bool {
+    let (protocol, mut part, mut found) = (&world.protocol, world.initial(), PropertyFlags::default());
     protocol.set_actor_state(&mut part.actors, 0, protocol.actor_state(&state.actors, 0));
     for message in state.network.iter().copied().map(Some).chain([None]) {
         part.network = message.into_iter().collect();
-        found.add(Facts { failed: properties, applied: properties }.of(world, &part));
+        found.add(PropertyFlags { failed: properties, applied: properties }.of(world, &part));
     }
     let is_busy = |action: &ActionOf<P>| match action {
         Action::Timeout(_, timer) => (protocol.hints().is_busy)(timer),
         Action::Deliver(_) | Action::Drop(_) => true,
     };
-    let has_left_condition = facts.applied & facts_for(protocol, 0).applied != 0;
-    found == Facts { failed: facts.failed & properties, applied: facts.applied & properties }
+    let has_left_condition = flags.applied & flags_for(protocol, 0).applied != 0;
+    found == PropertyFlags { failed: flags.failed & properties, applied: flags.applied & properties }
         && !(has_left_condition && actions_of(world, state).iter().any(is_busy))
 }

@@ -19,7 +19,7 @@ use stateright::Model;
 use super::hasher::Collector;
 use super::reduced::Reduction;
 use super::space::{Expand, Key, LabelSets, Recent, Space, Successors};
-use crate::engine::facts::Facts;
+use crate::engine::flags::PropertyFlags;
 use crate::engine::protocol::Protocol;
 use crate::engine::reads::Piece;
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -118,7 +118,7 @@ impl<P: Protocol> Expand<Path<WorldState<P>>> for Expander<'_, P> {
     fn expand(
         &mut self,
         nodes: &[Path<WorldState<P>>],
-        open: Facts,
+        open: PropertyFlags,
         labels: &mut LabelSets,
         next: &mut Successors<Path<WorldState<P>>>,
     ) {
@@ -133,7 +133,7 @@ impl<P: Protocol> Expand<Path<WorldState<P>>> for Expander<'_, P> {
             nodes.iter().zip(&mut *states).map(|(node, state)| cursor.follow(node, state, &mut repeat)).collect();
         let stays_whole = self.is_queue_short || steps > MOST_STEPS_PER_STATE * nodes.len() + path::LONGEST;
 
-        open.of_each(world, &states[..nodes.len()], &mut next.facts);
+        open.of_each(world, &states[..nodes.len()], &mut next.flags);
         let mut position = next.counts.iter().sum();
         for (state, path) in states.iter().zip(&paths) {
             actions.clear();
