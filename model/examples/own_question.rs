@@ -28,11 +28,11 @@ fn watermark_falls(before: &State, after: &State) -> bool {
 /// Prints the shortest path to a wanted step, and returns true if there is one.
 fn ask(name: &str, question: &str, wanted: fn(&State, &State) -> bool) -> Result<bool, Box<dyn Error>> {
     let limits = Limits { memory_bytes: Some(4_000_000_000), ..Limits::default() };
-    let (subject, found) = Registry::shipped().shortest_path(name, &limits, wanted)?;
+    let (instance, found) = Registry::shipped().shortest_path(name, &limits, wanted)?;
     match (&found.path, found.cut) {
         (Some(path), _) => {
-            println!("{question} Yes, in {}", show::text(subject.as_ref(), path, None)?);
-            println!("Save it: fencepost-model show {} --path {path} --format yaml", subject.name());
+            println!("{question} Yes, in {}", show::text(instance.as_ref(), path, None)?);
+            println!("Save it: fencepost-model show {} --path {path} --format yaml", instance.name());
         }
         (None, Some(cut)) => return Err(format!("cut short ({cut}) after depth {}", found.progress.depth - 1).into()),
         (None, None) => println!("{question} No, in all {} states.", found.progress.unique),

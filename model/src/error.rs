@@ -6,7 +6,7 @@ use fencepost_core::engine::distributed::hosts::HostsError;
 use fencepost_core::engine::distributed::meet::MeetError;
 use fencepost_core::engine::distributed::team::TeamError;
 use fencepost_core::engine::limits::StopReason;
-use fencepost_core::registry::custom::QuestionError;
+use fencepost_core::registry::config::QuestionError;
 use fencepost_core::registry::{RenderError, UnknownName};
 use fencepost_fixtures::program::FileError;
 

@@ -10,9 +10,9 @@
 //!     before.actors.brokers().iter().zip(after.actors.brokers()).any(|(old, new)| new.up && new.high < old.high)
 //! };
 //! let name = "replication/kip-101/fast-fail-over";
-//! let (subject, found) = Registry::shipped().shortest_path(name, &Limits::default(), falls)?;
+//! let (instance, found) = Registry::shipped().shortest_path(name, &Limits::default(), falls)?;
 //! if let Some(path) = found.path {
-//!     println!("{}", show::text(subject.as_ref(), &path, None)?);
+//!     println!("{}", show::text(instance.as_ref(), &path, None)?);
 //! }
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -98,5 +98,5 @@ pub mod protocols {
 
 /// The protocols that the commands can run.
 pub mod registry {
-    pub use fencepost_core::registry::{Registry, Subject};
+    pub use fencepost_core::registry::{ModelInstance, Registry};
 }

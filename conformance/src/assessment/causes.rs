@@ -80,10 +80,10 @@ impl Assessment {
         };
         let of_file = |file: &str| quoted(file) + if self.tested.is_some() { " --saved-only" } else { "" };
         // A bug's name also chooses the responses.
-        let bug = result.replay.expected.as_ref().and_then(|_| selecting(&self.subjects.arguments, names_bugs));
+        let bug = result.replay.expected.as_ref().and_then(|_| selecting(&self.requirements.arguments, names_bugs));
         // The user may have edited a copy of a built-in trace in its place.
-        let copy = || selecting(&self.subjects.arguments, |name| Path::new(name).exists());
-        let selection = match (&result.source, selecting(&self.subjects.files, |_| true).or_else(copy)) {
+        let copy = || selecting(&self.requirements.arguments, |name| Path::new(name).exists());
+        let selection = match (&result.source, selecting(&self.requirements.files, |_| true).or_else(copy)) {
             (Source::Promise { file, .. }, _) => of_file(file.as_ref()?),
             (Source::Smoke, _) => format!("--protocol {} --count 1", result.protocol),
             (Source::Sequences { arguments, .. }, _) => arguments.clone(),

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | the results of histories | `promises`, `situations` |
 //! | the result of each bug and each KIP | `diagnosis`, `kips`, `parts`, `named_bugs` |
-//! | what must be tested before a run can pass | `subjects` |
+//! | what must be tested before a run can pass | `requirements` |
 //! | the failures by cause, each with the command that repeats it | `causes` |
 //! | the exit code, and the conclusion in a sentence | `conclusion` |
 
@@ -15,13 +15,13 @@ pub(crate) mod kips;
 pub(crate) mod named_bugs;
 mod parts;
 pub(crate) mod promises;
+mod requirements;
 pub(crate) mod situations;
-mod subjects;
 
 use fencepost_fixtures::TraceId;
 
 use self::diagnosis::Diagnosis;
-pub(crate) use self::subjects::{Subjects, Tested};
+pub(crate) use self::requirements::{Requirements, Tested};
 use crate::replay::bugs::fixed_variant;
 use crate::replay::expectations::Checked;
 use crate::replay::fingerprint::Fingerprint;
@@ -46,7 +46,7 @@ pub(crate) struct Assessment {
     pub(crate) accepts_release: bool,
     /// True for the report that a command writes before it runs.
     pub(crate) is_unfinished: bool,
-    pub(crate) subjects: Subjects,
+    pub(crate) requirements: Requirements,
     /// The results of histories. Only `test` has them.
     pub(crate) tested: Option<Tested>,
     pub(crate) diagnosis: Diagnosis,
@@ -91,7 +91,7 @@ impl Assessment {
             faults_apart: false,
             accepts_release: false,
             is_unfinished: false,
-            subjects: Subjects::default(),
+            requirements: Requirements::default(),
             tested: None,
             diagnosis: Diagnosis::default(),
             fingerprints: Vec::new(),

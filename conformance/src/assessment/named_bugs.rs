@@ -137,14 +137,14 @@ impl Assessment {
                 self.notes.extend(fingerprint.likeness(&observed, request.view));
             }
         }
-        let named = self.subjects.arguments.keys().map(|argument| (argument.as_str(), bugs_of(argument)));
+        let named = self.requirements.arguments.keys().map(|argument| (argument.as_str(), bugs_of(argument)));
         let named = named.map(|(argument, own)| (argument, own.iter().map(|fix| fix.name).collect()));
         let undecided = named.chain(open.into_iter().map(|name| (name, vec![name])));
-        self.subjects.undecided = undecided.flat_map(|(argument, bugs)| self.undecided(argument, &bugs)).collect();
+        self.requirements.undecided = undecided.flat_map(|(argument, bugs)| self.undecided(argument, &bugs)).collect();
         if !request.bugs.is_empty()
             && self.is_filtered
             && self.totals().failed == 0
-            && self.subjects.undecided.is_empty()
+            && self.requirements.undecided.is_empty()
         {
             self.notes.push("A name tests only for its own bugs. To find other mistakes, run without it.".to_owned());
         }
@@ -153,12 +153,12 @@ impl Assessment {
     /// Enters the results of twins on the reference, or in a run that has no other diagnosis.
     pub(crate) fn add_twins(&mut self, twins: Vec<TwinResult>) {
         for TwinResult { fix, bug, is_open } in twins {
-            self.subjects.undecided.extend(is_open.then(|| (fix.name.to_owned(), false)));
+            self.requirements.undecided.extend(is_open.then(|| (fix.name.to_owned(), false)));
             self.diagnosis.bugs.push(bug);
         }
     }
 
-    /// The undecided ones among the bugs that an argument has `named`, for [`super::Subjects::undecided`].
+    /// The undecided ones among the bugs that an argument has `named`, for [`super::Requirements::undecided`].
     fn undecided(&self, argument: &str, named: &[&str]) -> Vec<(String, bool)> {
         let is_named = |bug: &BugResult| named.contains(&bug.name);
         let own: Vec<_> = self.diagnosis.bugs.iter().filter(|bug| is_named(bug)).collect();
@@ -184,7 +184,7 @@ impl Assessment {
     ) {
         let results: BTreeMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
         let mut bugs = Vec::new();
-        for (argument, ids) in &self.subjects.arguments {
+        for (argument, ids) in &self.requirements.arguments {
             let named = bugs_of(argument);
             let name = match named[..] {
                 [] => continue,

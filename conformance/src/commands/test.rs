@@ -35,7 +35,7 @@ use super::spinner::Spinner;
 use super::target::{TargetArgs, launcher};
 use crate::assessment::kips::Request;
 use crate::assessment::promises::Judged;
-use crate::assessment::{Assessment, Subjects, Tested};
+use crate::assessment::{Assessment, Requirements, Tested};
 use crate::bootstrap::Cluster;
 use crate::fuzz::campaign::{COMPARISONS, LOG_PROMISES};
 use crate::fuzz::promises::{Mode, Output};
@@ -159,15 +159,16 @@ fn assess(
     let choice = Choice::new((!plan.hello.variants.is_empty() && release.is_none()).then_some("fixed"), &[]);
     let is_reference = cluster.is_none() && arguments.target.is_reference();
     let mut judge = Judge { cluster, is_reference, choice, release, only: None, twins: Some(Twins::default()) };
-    let mut subjects = Subjects { named: arguments.protocol.iter().copied().collect(), ..Subjects::default() };
+    let mut requirements =
+        Requirements { named: arguments.protocol.iter().copied().collect(), ..Requirements::default() };
     let mut work = Work::of(plan.traces());
     for (name, traces) in std::mem::take(&mut selection.names) {
         let ids = work.add_name(&name, &traces, &plan, &judge);
-        subjects.arguments.insert(name, ids);
+        requirements.arguments.insert(name, ids);
     }
     let built_in = work.traces.len();
-    let (files, histories) = selection.into_files(&work.traces, &mut subjects);
-    let unplayable = work.add_files(files, &plan, &judge, &mut subjects);
+    let (files, histories) = selection.into_files(&work.traces, &mut requirements);
+    let unplayable = work.add_files(files, &plan, &judge, &mut requirements);
     let exported: Vec<_> =
         work.traces.iter().filter(|it| is_exported(it.header())).filter_map(|it| judge.announce(it)).collect();
     let spare: Vec<_> = exported.into_iter().filter_map(|fix| Route::of(fix, &plan, judge.view(&plan.hello))).collect();
@@ -201,16 +202,16 @@ fn assess(
     let excuse = release.map(|release| format!("It is excused, because {release} has it too.")).unwrap_or_default();
     let unfit = plan.unfit(&work.traces).into_iter().filter(|_| plan.is_whole).collect();
     let tested = Tested { judged, excuse, left_out, unfit };
-    subjects.claimed = plan.claimed();
+    requirements.claimed = plan.claimed();
     for (protocol, _) in &tested.unfit {
-        subjects.claimed.remove(protocol);
-        subjects.named.remove(protocol);
+        requirements.claimed.remove(protocol);
+        requirements.named.remove(protocol);
     }
     let mut assessment = Assessment {
         command: ["test".to_owned(), arguments.flags()],
         is_filtered: !plan.is_whole || !arguments.protocol.is_empty() || run.interrupted,
         accepts_release: release.is_some(),
-        subjects,
+        requirements,
         tested: Some(tested),
         errors: runner.output.errors,
         notes,

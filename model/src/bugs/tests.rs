@@ -1,7 +1,7 @@
 //! The catalogue agrees with the recorded runs, and the history with the models.
 
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
@@ -129,7 +129,7 @@ fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
     for protocol in MODELS.iter().map(crate::embedded::Model::name) {
         let modelled = releases.iter().filter(|release| is_modelled(protocol, **release)).map(|release| {
             let question = Question { base: format!("{protocol}/{release}/{GENERAL}"), ..Question::default() };
-            (*release, registry.customize(&question).expect("a release").rules)
+            (*release, registry.configure(&question).expect("a release").rules)
         });
         for pair in modelled.collect::<Vec<_>>().windows(2) {
             let [(old, before), (new, after)] = pair else { unreachable!() };

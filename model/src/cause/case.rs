@@ -12,9 +12,9 @@ use fencepost_core::engine::script::Script;
 use fencepost_core::engine::state_space::StateSpace;
 use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
 use fencepost_core::findings::{Finding, terms};
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{GENERAL, Registry, Subject};
+use fencepost_core::registry::{GENERAL, ModelInstance, Registry};
 use serde_json::Value;
 
 use super::trigger::Steps;
@@ -46,7 +46,7 @@ thread_local! {
 #[derive(Clone)]
 pub(crate) struct Case {
     pub(crate) question: Question,
-    pub(crate) custom: Custom,
+    pub(crate) config: ResolvedConfig,
     /// The index of the violated property, or [`fair::PROPERTY`].
     pub(crate) property: usize,
     pub(crate) path: Indices,
@@ -57,15 +57,15 @@ pub(crate) struct Case {
 
 impl Case {
     pub(crate) fn property_id(&self) -> &'static str {
-        if self.is_stall() { fair::NAME } else { self.custom.subject.properties()[self.property].id }
+        if self.is_stall() { fair::NAME } else { self.config.instance.properties()[self.property].id }
     }
 
     pub(crate) fn property_name(&self) -> &'static str {
-        self.custom.subject.property_name(self.property_id())
+        self.config.instance.property_name(self.property_id())
     }
 
     pub(crate) fn statement(&self) -> &'static str {
-        if self.is_stall() { fair::STATEMENT } else { self.custom.subject.properties()[self.property].statement }
+        if self.is_stall() { fair::STATEMENT } else { self.config.instance.properties()[self.property].statement }
     }
 
     /// True if the fair run after the path misses a goal. No search can find such a violation.
@@ -75,14 +75,14 @@ impl Case {
 
     /// The names of the events in the initial state, and then in each step up to the property's verdict.
     pub(crate) fn events(&self) -> Vec<Vec<String>> {
-        self.custom.subject.events_on(&self.path, self.property)
+        self.config.instance.events_on(&self.path, self.property)
     }
 
     /// True if the path has the finding's trigger, and the bounds meet its conditions. In a shrunk case, the bounds allow
     /// only what the path needs.
     pub(super) fn fits(&self, finding: &'static Finding, events: &Steps) -> bool {
-        let value_of = |name: &str| self.custom.bound(name).as_ref().map(text);
-        let is_excepted = super::Limits::of(self.custom.model()).is_some_and(|file| file.excepts(events));
+        let value_of = |name: &str| self.config.bound(name).as_ref().map(text);
+        let is_excepted = super::Limits::of(self.config.model()).is_some_and(|file| file.excepts(events));
         !is_excepted && trigger_of(finding).is_on(events) && terms::meet(finding.needs, &value_of)
     }
 }
@@ -122,17 +122,17 @@ impl<'a> Diagnoser<'a> {
 
     /// Returns `None` if the question is invalid, or the script does not violate the property in it.
     pub(crate) fn case(&self, question: Question, property: usize, script: &Script) -> Option<Case> {
-        let custom =
-            self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
-        let path = custom.subject.follow(script, property)?;
-        let script = custom.subject.script(&path);
-        Some(Case { question, custom, property, path, shortest: false, script })
+        let config =
+            self.registry.configure(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
+        let path = config.instance.follow(script, property)?;
+        let script = config.instance.script(&path);
+        Some(Case { question, config, property, path, shortest: false, script })
     }
 
     /// The violation of the property with this id at which the path arrives.
-    pub(crate) fn case_at(&self, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Case> {
-        let (question, script) = (Question::parse(subject.name()).ok()?, subject.script(path));
-        self.case(question, subject.find_property(property).ok()?, &script)
+    pub(crate) fn case_at(&self, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Case> {
+        let (question, script) = (Question::parse(instance.name()).ok()?, instance.script(path));
+        self.case(question, instance.find_property(property).ok()?, &script)
     }
 
     /// The same steps under another question.
@@ -143,10 +143,10 @@ impl<'a> Diagnoser<'a> {
     /// The violations that the path has of the properties whose ids pass `is_wanted`. If its own passes too, they must
     /// come before its last step.
     pub(super) fn earlier_violations(&self, case: &Case, is_wanted: &dyn Fn(&'static str) -> bool) -> Vec<Case> {
-        let model = &case.custom.subject;
+        let model = &case.config.instance;
         let steps = case.path.steps() + usize::from(!is_wanted(case.property_id()));
         let is_earlier = |property| model.follow(&case.script, property).is_some_and(|path| path.steps() < steps);
-        let properties = case.custom.subject.properties();
+        let properties = case.config.instance.properties();
         let violated = (0..properties.len()).filter(|index| is_wanted(properties[*index].id) && is_earlier(*index));
         violated.filter_map(|property| self.case(case.question.clone(), property, &case.script)).collect()
     }
@@ -172,9 +172,9 @@ impl<'a> Diagnoser<'a> {
     pub(crate) fn permitted(&self, case: &Case) -> Option<&'static str> {
         let question =
             case.question.unconditional.then(|| Question { unconditional: false, ..case.question.clone() })?;
-        let subject = self.registry.customize(&question).ok()?.subject;
-        let flags = subject.flags_after(&case.script);
-        let mut left = (subject.properties().len()..).zip(subject.conditions());
+        let instance = self.registry.configure(&question).ok()?.instance;
+        let flags = instance.flags_after(&case.script);
+        let mut left = (instance.properties().len()..).zip(instance.conditions());
         let (_, condition) =
             left.find(|(bit, one)| flags.applied >> bit & 1 == 1 && one.properties.contains(&case.property_id()))?;
         (flags.failed >> case.property & 1 == 0).then_some(condition.outside)
@@ -193,9 +193,9 @@ impl<'a> Diagnoser<'a> {
         property: usize,
         limits: &Limits,
     ) -> Result<Option<Case>, StopReason> {
-        let Ok(custom) = self.registry.customize(question) else { return Ok(None) };
+        let Ok(config) = self.registry.configure(question) else { return Ok(None) };
         let (space, enough) =
-            (custom.subject.state_space(), |survey: &SearchResult| survey.violation(property).is_some());
+            (config.instance.state_space(), |survey: &SearchResult| survey.violation(property).is_some());
         let request = Request {
             properties: 1 << property,
             enough: &enough,
@@ -206,24 +206,24 @@ impl<'a> Diagnoser<'a> {
         let is_exhaustive = space.is_some();
         let Shortest { path, cut, .. } = match space {
             Some(space) => space.survey(&request).shortest(property),
-            None => custom.subject.shortest(property, limits, &Silent),
+            None => config.instance.shortest(property, limits, &Silent),
         };
         let Some(path) = path else { return cut.map_or(Ok(None), Err) };
-        let (question, script) = (question.clone(), custom.subject.script(&path));
+        let (question, script) = (question.clone(), config.instance.script(&path));
         if !is_exhaustive {
             return Ok(self.case(question, property, &script));
         }
-        Ok(Some(Case { question, custom, property, path, shortest: true, script }))
+        Ok(Some(Case { question, config, property, path, shortest: true, script }))
     }
 
     /// The shortest violation of each property that one search finds within `limits`.
     pub(super) fn violations(&self, question: &Question, limits: &Limits) -> Vec<Case> {
         let search = || {
-            let subject = self.registry.customize(question).ok()?.subject;
+            let instance = self.registry.configure(question).ok()?.instance;
             let strategy = Strategy::Beyond(EXPERIMENT_STATES);
-            let survey = subject.state_space()?.survey(&Request { strategy, ..Request::new(limits, &Silent) });
-            let case = |property| self.case(question.clone(), property, &subject.script(&survey.violation(property)?));
-            Some((0..subject.properties().len()).filter_map(case).collect())
+            let survey = instance.state_space()?.survey(&Request { strategy, ..Request::new(limits, &Silent) });
+            let case = |property| self.case(question.clone(), property, &instance.script(&survey.violation(property)?));
+            Some((0..instance.properties().len()).filter_map(case).collect())
         };
         self.once(question, None, limits, &|| search().unwrap_or_default())
     }
@@ -236,8 +236,8 @@ impl<'a> Diagnoser<'a> {
         limits: &Limits,
         search: &dyn Fn() -> Vec<Case>,
     ) -> Vec<Case> {
-        let Ok(custom) = self.registry.customize(question) else { return Vec::new() };
-        let key = (custom.subject.name().to_owned(), property, limits.states);
+        let Ok(config) = self.registry.configure(question) else { return Vec::new() };
+        let key = (config.instance.name().to_owned(), property, limits.states);
         if let Some(known) = SEARCHED.with_borrow(|searched| searched.get(&key).cloned()) {
             // Another question can have led to this configuration.
             return known
@@ -266,7 +266,7 @@ impl<'a> Diagnoser<'a> {
     pub(super) fn lowered_while(&self, mut case: Case, is_alike: &dyn Fn(&Case) -> bool) -> Case {
         let same_repair = self.same_repair(&case);
         let same_cause = |other: &Case| same_repair(other) && is_alike(other);
-        let script = case.custom.subject.shortened(&case.script, case.property);
+        let script = case.config.instance.shortened(&case.script, case.property);
         case = self.case(case.question.clone(), case.property, &script).filter(&same_cause).unwrap_or(case);
         self.lower(case, &|case, question| self.moved(case, question).filter(&same_cause))
     }
@@ -285,7 +285,7 @@ impl<'a> Diagnoser<'a> {
     /// Returns a test that the repair which stops this violation also stops another. A smaller violation of the same
     /// property often has a different cause.
     fn same_repair<'b>(&'b self, case: &Case) -> impl Fn(&Case) -> bool + use<'a, 'b> {
-        let repair = Repair::all(&case.custom).into_iter().find(|repair| !self.survives(case, [repair]));
+        let repair = Repair::all(&case.config).into_iter().find(|repair| !self.survives(case, [repair]));
         move |other| repair.as_ref().is_none_or(|repair| !self.survives(other, [repair]))
     }
 
@@ -294,7 +294,7 @@ impl<'a> Diagnoser<'a> {
         let base = Name::of(&case.question.base);
         let least = [Name { bounds: GENERAL, ..base }, base]
             .into_iter()
-            .find_map(|name| self.registry.customize(&Question { base: name.to_string(), ..Question::default() }).ok());
+            .find_map(|name| self.registry.configure(&Question { base: name.to_string(), ..Question::default() }).ok());
         let (least, mut improved) = (least.expect("the case has these bounds").bounds, true);
         while std::mem::take(&mut improved) {
             for (index, key) in least.iter().enumerate().filter(|(_, key)| !self.pinned.contains(&key.name)) {
@@ -306,7 +306,7 @@ impl<'a> Diagnoser<'a> {
                 };
                 if self.limits.stopped().is_none()
                     && let Some(smaller) =
-                        between(&key.value, &case.custom.bounds[index].value).into_iter().find_map(lower)
+                        between(&key.value, &case.config.bounds[index].value).into_iter().find_map(lower)
                 {
                     (case, improved) = (smaller, true);
                 }

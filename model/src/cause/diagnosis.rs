@@ -2,8 +2,8 @@
 
 use fencepost_core::engine::path::Indices;
 use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::Subject;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::ModelInstance;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::limits::Limits;
@@ -51,49 +51,54 @@ impl Diagnoser<'_> {
             }
             // A handler's unknown mistake can open a way to a known bug that Kafka does not have.
             let is_ours = matches!(cause, Cause::Finding(_) | Cause::Limit(_));
-            let of_handlers = |id| Limits::judges_a_handler(&case.custom, id);
+            let of_handlers = |id| Limits::judges_a_handler(&case.config, id);
             if is_ours && self.quickened().follows_a_new_cause(case, &of_handlers) { Cause::Unknown } else { cause }
         });
         let undone = self.undone(&cause, case);
         // The name has only the rules that differ from its design, however the question has spelled them.
-        let came_later = cause.is_later_than(&Question::parse(case.custom.subject.name()).expect("it is a name"));
+        let came_later = cause.is_later_than(&Question::parse(case.config.instance.name()).expect("it is a name"));
         Diagnosis { undone, came_later, ..Diagnosis::preliminary(cause, case) }
     }
 
     /// [`Self::diagnose`] for a path. Returns `None` if its model cannot repeat steps, as that of another crate cannot.
-    pub(crate) fn diagnose_path(&self, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Diagnosis> {
-        Some(self.diagnose(&self.case_at(subject, path, property)?))
+    pub(crate) fn diagnose_path(
+        &self,
+        instance: &dyn ModelInstance,
+        path: &Indices,
+        property: &str,
+    ) -> Option<Diagnosis> {
+        Some(self.diagnose(&self.case_at(instance, path, property)?))
     }
 
     /// A bug's own example has that bug, and so has a configuration that a finding lists.
     fn recorded(&self, case: &Case) -> Option<Cause> {
-        let (name, id) = (case.custom.subject.name(), case.property_id());
+        let (name, id) = (case.config.instance.name(), case.property_id());
         let has_steps = |path: &String| path.parse::<Indices>().is_ok_and(|own| own.0.starts_with(&case.path.0));
         let example = |bug: &'static Bug| {
             let [design, property, path @ ..] = &bug.example[..] else { return None };
             let own = || self.registry.resolve(&format!("{}/{design}", bug.protocol));
             let is_own = path.first().map_or(property == id, has_steps) && own().is_ok_and(|own| own.name() == name);
             let fix = Repair::of_bug(bug).filter(|fix| is_own && !self.survives(case, [fix]))?;
-            let is_in_release = fix.kafka_bugs(&case.custom).contains(&bug);
+            let is_in_release = fix.kafka_bugs(&case.config).contains(&bug);
             Some(if is_in_release { Cause::FixedInKafka(bug, fix) } else { Cause::Design(fix) })
         };
         let lists_it = |one: &&Finding| {
-            one.properties.contains(&id) && (one.shows_in(case.custom.model(), name) || one.story().0 == name)
+            one.properties.contains(&id) && (one.shows_in(case.config.model(), name) || one.story().0 == name)
         };
         let finding = || FINDINGS.iter().filter(lists_it).map(Cause::Finding).find(|cause| cause.fits(case));
-        fixed_bugs(&case.custom).find_map(example).or_else(finding)
+        fixed_bugs(&case.config).find_map(example).or_else(finding)
     }
 
     /// A rule of the user's can open a shorter way to a known cause. That cause's conditions are then on the path, and its
     /// fix stops the violation although the rule stays. A rule that has a flaw on record keeps the blame.
     fn reached_earlier(&self, cause: &Cause, case: &Case) -> Option<Cause> {
         let Cause::Design(undoing @ Repair::Rule { key, .. }) = cause else { return None };
-        let has_flaw = !rejected_in(&case.custom).is_empty() || self.undone(cause, case).is_some();
-        if has_flaw || !undoing.undoes_a_change(&case.custom) {
+        let has_flaw = !rejected_in(&case.config).is_empty() || self.undone(cause, case).is_some();
+        if has_flaw || !undoing.undoes_a_change(&case.config) {
             return None;
         }
         let has_harm =
-            |one: &&Finding| one.protocol == case.custom.model() && one.properties.contains(&case.property_id());
+            |one: &&Finding| one.protocol == case.config.model() && one.properties.contains(&case.property_id());
         let findings = FINDINGS.iter().filter(has_harm).map(Cause::Finding).filter(|known| known.fits(case));
         let stops = |fix: Repair| {
             !fix.changes(key)

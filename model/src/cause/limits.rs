@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use fencepost_core::engine::keys::text;
 use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
@@ -82,21 +82,21 @@ impl Limits {
     }
 
     /// True if the property's kind of harm is worse than that of every limit. Such properties judge a single handler.
-    pub(super) fn judges_a_handler(custom: &Custom, id: &'static str) -> bool {
-        let name = custom.subject.property_name(id);
-        Self::of(custom.model()).is_some_and(|file| !file.limits.is_empty() && file.violating(name).next().is_none())
+    pub(super) fn judges_a_handler(config: &ResolvedConfig, id: &'static str) -> bool {
+        let name = config.instance.property_name(id);
+        Self::of(config.model()).is_some_and(|file| !file.limits.is_empty() && file.violating(name).next().is_none())
     }
 
     /// True if the property judges a handler, and no finding lists a property of its kind.
-    pub(super) fn is_beyond_known_harm(custom: &Custom, id: &'static str) -> bool {
-        let Some(file) = Self::of(custom.model()) else { return false };
+    pub(super) fn is_beyond_known_harm(config: &ResolvedConfig, id: &'static str) -> bool {
+        let Some(file) = Self::of(config.model()) else { return false };
         let kind = |id: &'static str| {
-            let name = custom.subject.property_name(id);
+            let name = config.instance.property_name(id);
             file.harms.values().position(|properties| properties.iter().any(|own| own == name))
         };
-        let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.model());
+        let findings = FINDINGS.iter().filter(|finding| finding.protocol == config.model());
         let own = kind(id);
-        Self::judges_a_handler(custom, id)
+        Self::judges_a_handler(config, id)
             && findings.flat_map(|finding| finding.properties).all(|listed| kind(listed) != own)
     }
 
@@ -117,9 +117,9 @@ impl Limit {
     pub(crate) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
         let (property, path) = (case.property_name(), case.events());
         let has = |wanted: &Repair| {
-            case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
+            case.config.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
-        let file = Limits::of(case.custom.model()).filter(|file| !file.excepts(&path));
+        let file = Limits::of(case.config.model()).filter(|file| !file.excepts(&path));
         let limits = file.into_iter().flat_map(|file| file.violating(property));
         limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))
     }

@@ -19,9 +19,9 @@ use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::shipped::Shipped;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::{ModelInstance, Registry};
 use fencepost_fixtures::variants::history::Bug;
 
 use super::{Case, Cause, Diagnoser, Diagnosis, Length, Limit, Repair, rejected_in, repaired};
@@ -58,13 +58,13 @@ pub(crate) struct Fix {
     pub(crate) design: String,
     pub(crate) timeline: Timeline,
     /// If the design differs by one change: its configuration, and what its last state shows.
-    pub(crate) outcome: Option<(Arc<dyn Subject>, PropertyFlags)>,
+    pub(crate) outcome: Option<(Arc<dyn ModelInstance>, PropertyFlags)>,
 }
 
 /// A violation whose story is being told.
 #[derive(Clone, Copy)]
 pub(crate) struct Told<'a> {
-    pub(crate) subject: &'a dyn Subject,
+    pub(crate) instance: &'a dyn ModelInstance,
     pub(crate) path: &'a Indices,
     /// The id of the violated property.
     pub(crate) property: &'a str,
@@ -85,7 +85,7 @@ impl Mistake {
         let needs_name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
         let name = needs_name.and_then(|one| one.words(Length::Short));
 
-        let case = Diagnoser::quick(registry).case_at(told.subject, told.path, told.property);
+        let case = Diagnoser::quick(registry).case_at(told.instance, told.path, told.property);
         let fix = case.as_ref().and_then(|case| Fix::by_repair(registry, told, case, &cause));
         let fix = fix.or_else(|| Fix::by_fixed_variant(told));
         let runs = Comparison::new(told, case.as_ref(), &cause, fix.as_ref());
@@ -125,18 +125,18 @@ impl Mistake {
 impl Fix {
     /// The same choices after the one change that removes the cause.
     fn by_repair(registry: &Registry, told: Told<'_>, case: &Case, cause: &Cause) -> Option<Self> {
-        let (repair, script) = (cause.repair()?, told.subject.script(told.path));
-        let subject = registry.customize(&repaired(&case.question, [&repair])).ok()?.subject;
-        let (timeline, flags) = (subject.repeated(&script), subject.flags_after(&script));
+        let (repair, script) = (cause.repair()?, told.instance.script(told.path));
+        let instance = registry.configure(&repaired(&case.question, [&repair])).ok()?.instance;
+        let (timeline, flags) = (instance.repeated(&script), instance.flags_after(&script));
         let design = match (cause.kafka_bug(), &repair) {
             (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
             _ => repair.to_string(),
         };
-        Some(Self { design, timeline, outcome: Some((subject, flags)) })
+        Some(Self { design, timeline, outcome: Some((instance, flags)) })
     }
 
     fn by_fixed_variant(told: Told<'_>) -> Option<Self> {
-        let timeline = told.subject.fixed_timeline(told.path)?;
+        let timeline = told.instance.fixed_timeline(told.path)?;
         Some(Self { design: "in the fixed variant".to_owned(), timeline, outcome: None })
     }
 }
@@ -237,7 +237,7 @@ impl<'a> Comparison<'a> {
 
     /// The explanation of a rejected design says more than its mutant's summary.
     fn of_mutant(&self, mutant: &str, rejection: Option<Rejection>) -> Explanation {
-        let why = rejection.map(|one| one.text).or_else(|| summary(self.case?.custom.model(), mutant));
+        let why = rejection.map(|one| one.text).or_else(|| summary(self.case?.config.model(), mutant));
         (Heading::Mutant, self.suspect, why.unwrap_or_else(|| self.observation()))
     }
 
@@ -261,7 +261,7 @@ fn mistake_of(bug: &Bug) -> String {
 
 /// Says that a KIP rejected the design, and explains its flaw.
 fn rejection(case: &Case, cause: &Cause) -> Option<Rejection> {
-    let rejected = rejected_in(&case.custom);
+    let rejected = rejected_in(&case.config);
     let is_cause = |key: &&str| match cause.repair() {
         Some(Repair::Mutant(name)) => key.strip_prefix('+') == Some(&name),
         repair => repair.is_some_and(|repair| repair.changes(key)),
@@ -276,9 +276,9 @@ fn rejection(case: &Case, cause: &Cause) -> Option<Rejection> {
 
 /// The first step after which the property is not claimed.
 fn condition_left(registry: &Registry, case: &Case, when: &str) -> Option<usize> {
-    let claimed = registry.customize(&Question { unconditional: false, ..case.question.clone() }).ok()?.subject;
+    let claimed = registry.configure(&Question { unconditional: false, ..case.question.clone() }).ok()?.instance;
     let bit = claimed.properties().len() + claimed.conditions().iter().position(|one| one.outside == when)?;
-    let prefix = |step: usize| case.custom.subject.script(&Indices(case.path.0[..=step].to_vec()));
+    let prefix = |step: usize| case.config.instance.script(&Indices(case.path.0[..=step].to_vec()));
     (0..=case.path.steps()).find(|step| claimed.flags_after(&prefix(*step)).applied >> bit & 1 == 1)
 }
 

@@ -30,7 +30,7 @@ mod trigger;
 mod words;
 
 use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 
@@ -108,8 +108,8 @@ impl Cause {
     /// True if the cause is this bug of Kafka's history, which the user's rules or mutant have brought back.
     pub(crate) fn brings_back(&self, id: &str, case: &Case) -> bool {
         let Self::Design(repair) = self else { return false };
-        let own = history().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.custom.model());
-        bug_on_path(own.filter(|bug| repair.removes(bug, &case.custom)), case).is_some()
+        let own = history().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.config.model());
+        bug_on_path(own.filter(|bug| repair.removes(bug, &case.config)), case).is_some()
     }
 
     pub(crate) fn limit(&self) -> Option<&'static Limit> {
@@ -133,11 +133,11 @@ impl Cause {
     /// harmful finding that is known to violate the property wins, then a known limit, and then any other finding.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
         let path = case.events();
-        let triggered = || repair.findings(case.custom.model()).filter(|finding| case.fits(finding, &path));
+        let triggered = || repair.findings(case.config.model()).filter(|finding| case.fits(finding, &path));
         let usual = triggered().find(|finding| finding.properties.contains(&case.property_id())).map(Self::Finding);
         let limit = || Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)).map(Self::Limit);
         let known = usual.or_else(limit).or_else(|| triggered().next().map(Self::Finding));
-        known.unwrap_or_else(|| match bug_on_path(repair.kafka_bugs(&case.custom), case) {
+        known.unwrap_or_else(|| match bug_on_path(repair.kafka_bugs(&case.config), case) {
             Some(bug) => Self::FixedInKafka(bug, repair.clone()),
             None => Self::Design(repair.clone()),
         })
@@ -158,14 +158,14 @@ impl Cause {
     fn is_expected_of_its_repair(&self, case: &Case) -> bool {
         match self {
             Self::Finding(finding) => finding.properties.contains(&case.property_id()),
-            Self::Design(repair) => repair.undoes_a_change(&case.custom) && !repair.skips_a_fix(&case.custom),
+            Self::Design(repair) => repair.undoes_a_change(&case.config) && !repair.skips_a_fix(&case.config),
             _ => true,
         }
     }
 
     /// True for a Kafka bug that is not about the case's events, even if its fix stops the steps.
     pub(crate) fn is_unrelated(&self, case: &Case) -> bool {
-        let trigger = self.kafka_bug().and_then(|bug| Limits::of(case.custom.model())?.unrelated.get(&bug.id));
+        let trigger = self.kafka_bug().and_then(|bug| Limits::of(case.config.model())?.unrelated.get(&bug.id));
         trigger.is_some_and(|trigger| Trigger(trigger).is_on(&case.events()))
     }
 
@@ -211,7 +211,7 @@ impl Diagnoser<'_> {
     /// belongs to the most harmful bug whose fix is needed.
     fn overlapping_bugs(&self, case: &Case) -> Option<Cause> {
         let unchanged = Question { rules: Vec::new(), ..case.question.clone() };
-        let mut needed = Repair::of_kafka(&case.custom, &self.registry.customize(&unchanged).ok()?);
+        let mut needed = Repair::of_kafka(&case.config, &self.registry.configure(&unchanged).ok()?);
         needed.retain(|(bug, _)| bug_on_path([*bug], case).is_some());
         let mut needed: Vec<_> = needed.into_iter().map(|(bug, repair)| Cause::FixedInKafka(bug, repair)).collect();
         if needed.is_empty() {
@@ -220,7 +220,7 @@ impl Diagnoser<'_> {
         let repairs = |causes: &[Cause]| causes.iter().filter_map(Cause::repair).collect::<Vec<_>>();
         // An older bug can keep a finding's events off the path.
         let later = self.moved(case, repaired(&case.question, &repairs(&needed)));
-        let others = Repair::all(&case.custom)
+        let others = Repair::all(&case.config)
             .into_iter()
             .map(|repair| Cause::of_repair(&repair, later.as_ref().unwrap_or(case)));
         needed.extend(others.filter(|cause| cause.finding().is_some()));
@@ -247,7 +247,7 @@ impl Diagnoser<'_> {
 
     fn single_cause(&self, case: &Case) -> Cause {
         // A Kafka feature that is off must stay off, or the shrunk path could meet the conditions of another finding.
-        let features_off = case.custom.bounds.iter().filter(|key| key.kafka_name.is_some() && key.value == false);
+        let features_off = case.config.bounds.iter().filter(|key| key.kafka_name.is_some() && key.value == false);
         let diagnoser = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..self.quickened() };
         let cause = diagnoser.cause_within_bounds(&diagnoser.lowered(case.clone()));
         if !cause.fits(case) {
@@ -255,7 +255,7 @@ impl Diagnoser<'_> {
         }
         // A later fix can include the one that the release lacks.
         if cause.kafka_bug().is_some() && cause.is_later_than(&case.question) {
-            let stopping = Repair::all(&case.custom).into_iter().filter(|repair| !diagnoser.survives(case, [repair]));
+            let stopping = Repair::all(&case.config).into_iter().filter(|repair| !diagnoser.survives(case, [repair]));
             let mut causes = stopping.map(|repair| Cause::of_repair(&repair, case));
             if let Some(own) = causes.find(|own| own.kafka_bug().is_some() && !own.is_later_than(&case.question)) {
                 return own;
@@ -268,8 +268,8 @@ impl Diagnoser<'_> {
     }
 
     fn cause_within_bounds(&self, case: &Case) -> Cause {
-        let (repairs, permitted) = (Repair::all(&case.custom), self.permitted(case));
-        let relevant = repairs.iter().filter(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
+        let (repairs, permitted) = (Repair::all(&case.config), self.permitted(case));
+        let relevant = repairs.iter().filter(|repair| permitted.is_none() || repair.undoes_a_change(&case.config));
         let (mut accidental, mut unconfirmed) = (Vec::new(), Vec::new());
         for repair in relevant.filter(|repair| !self.survives(case, [*repair])) {
             let cause = Cause::of_repair(repair, case);
@@ -289,7 +289,7 @@ impl Diagnoser<'_> {
         }
         // A fix can soften the later harm of an unknown mistake, which makes that harm no case of its bug.
         if accidental.iter().any(|cause| !cause.is_new())
-            && (Limits::is_beyond_known_harm(&case.custom, case.property_id())
+            && (Limits::is_beyond_known_harm(&case.config, case.property_id())
                 || self.follows_a_new_cause(case, &|_| true))
         {
             accidental.retain(Cause::is_new);
@@ -301,7 +301,7 @@ impl Diagnoser<'_> {
         // rule of the user's that these steps do not need. A mutant can break the very fix, so it explains nothing.
         let is_explained = |other: &Case| match self.cause_within_bounds(other) {
             Cause::Design(repair @ Repair::Rule { .. }) => {
-                repair.undoes_a_change(&case.custom) && self.survives(case, [&repair])
+                repair.undoes_a_change(&case.config) && self.survives(case, [&repair])
             }
             cause => !cause.is_new(),
         };
@@ -337,7 +337,7 @@ impl Diagnoser<'_> {
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.
     fn outlives_its_fix(&self, cause: &Cause, case: &Case) -> bool {
-        cause.kafka_bug().is_some() && self.survives(case, &Repair::towards_kafka(&case.custom))
+        cause.kafka_bug().is_some() && self.survives(case, &Repair::towards_kafka(&case.config))
     }
 
     /// A bug of Kafka's history whose events are on the path, and whose fix stops these steps. Other steps can then still
@@ -345,9 +345,9 @@ impl Diagnoser<'_> {
     fn fixed_event(&self, case: &Case, repairs: &[Repair]) -> Option<Cause> {
         repairs.iter().find_map(|repair| {
             let has_events = |bug: &&Bug| Trigger(&bug.trigger).is_on(&case.events());
-            let cause = match repair.kafka_bugs(&case.custom).into_iter().find(has_events) {
+            let cause = match repair.kafka_bugs(&case.config).into_iter().find(has_events) {
                 Some(bug) => Cause::FixedInKafka(bug, repair.clone()),
-                None => repair.historic_bugs(&case.custom).find(has_events).map(|_| Cause::Design(repair.clone()))?,
+                None => repair.historic_bugs(&case.config).find(has_events).map(|_| Cause::Design(repair.clone()))?,
             };
             (!self.survives(case, [repair])).then_some(cause)
         })

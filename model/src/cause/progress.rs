@@ -15,7 +15,7 @@ const PROGRESS_IDS: [&str; 2] = ["L", "P7"];
 impl Diagnoser<'_> {
     /// True if the repair violates a property about progress that both the design and today's Kafka satisfy.
     pub(super) fn only_stalls(&self, case: &Case, repair: &Repair) -> bool {
-        let to_kafka = Repair::towards_kafka(&case.custom);
+        let to_kafka = Repair::towards_kafka(&case.config);
         let alone = std::slice::from_ref(repair);
         if matches!(repair, Repair::Mutant(_)) || to_kafka == alone {
             return false;
@@ -34,7 +34,7 @@ impl Diagnoser<'_> {
     fn stalls(&self, case: &Case, repairs: &[Repair]) -> Vec<&'static str> {
         let limits = Limits { states: Some(STATES), ..self.limits.clone() };
         // A release's planted bugs can stall by themselves, which would hide a repair's stall.
-        let mut planted = Repair::all(&case.custom);
+        let mut planted = Repair::all(&case.config);
         planted.retain(|fix| matches!(fix, Repair::Rule { value, .. } if value == FIXED));
         let violations = self.violations(&repaired(&case.question, planted.iter().chain(repairs)), &limits);
         violations.iter().map(Case::property_id).filter(|id| is_about_progress(case, id)).collect()
@@ -50,7 +50,7 @@ impl Diagnoser<'_> {
 }
 
 fn is_about_progress(case: &Case, id: &'static str) -> bool {
-    let listed = limits::Limits::of(case.custom.model()).and_then(|file| file.harms.get("stall"));
+    let listed = limits::Limits::of(case.config.model()).and_then(|file| file.harms.get("stall"));
     PROGRESS_IDS.iter().any(|start| id.starts_with(start))
-        || listed.into_iter().flatten().any(|name| name == case.custom.subject.property_name(id))
+        || listed.into_iter().flatten().any(|name| name == case.config.instance.property_name(id))
 }

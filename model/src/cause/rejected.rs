@@ -3,19 +3,19 @@
 use std::sync::LazyLock;
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 
 /// The rejected designs in a configuration, each with its rules' keys or `+MUTANT`, and its explanation.
-pub(crate) fn rejected_in(custom: &Custom) -> Vec<(Vec<&'static str>, &'static str)> {
+pub(crate) fn rejected_in(config: &ResolvedConfig) -> Vec<(Vec<&'static str>, &'static str)> {
     static REJECTED: LazyLock<IndexMap<String, String>> = LazyLock::new(|| {
         yaml::from_str(include_str!("rejected.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });
     let has = |rule: &str| match rule.strip_prefix('+') {
-        Some(mutant) => Name::of(custom.subject.name()).mutant == Some(mutant),
-        None => custom.rules.iter().any(|own| rule == format!("{}={}", own.name, text(&own.value))),
+        Some(mutant) => Name::of(config.instance.name()).mutant == Some(mutant),
+        None => config.rules.iter().any(|own| rule == format!("{}={}", own.name, text(&own.value))),
     };
     let present = REJECTED.iter().filter(|(design, _)| design.split(' ').all(has));
     present.map(|(design, why)| (design.split([' ', '=']).step_by(2).collect(), why.as_str())).collect()

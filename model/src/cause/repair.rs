@@ -4,7 +4,7 @@ use std::fmt;
 
 use fencepost_core::engine::keys::text;
 use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::custom::{Custom, Question, key_and_value};
+use fencepost_core::registry::config::{Question, ResolvedConfig, key_and_value};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::{FIXED, closest};
 use fencepost_core::registry::shipped::Shipped;
@@ -55,28 +55,28 @@ impl Repair {
     }
 
     /// The rules of Kafka's fix that the design lacks, if its rules have the bug.
-    pub(crate) fn within(bug: &'static Bug, custom: &Custom) -> Option<Self> {
+    pub(crate) fn within(bug: &'static Bug, config: &ResolvedConfig) -> Option<Self> {
         let has =
-            |key: &str, value: &str| custom.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
+            |key: &str, value: &str| config.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
         if has(&bug.key(), "present") {
             return Some(Self::rule(&bug.key(), FIXED));
         }
         // A rule may still have the value of an earlier bug. A later value must stay.
         let is_buggy = |key: &str| {
-            fixed_bugs(custom).flat_map(|any| &any.rules).any(|[other, buggy, _]| other == key && has(key, buggy))
+            fixed_bugs(config).flat_map(|any| &any.rules).any(|[other, buggy, _]| other == key && has(key, buggy))
         };
         let has_bug = bug.rules.iter().any(|[key, buggy, _]| has(key, buggy));
-        let earlier = fixed_bugs(custom).filter(|other| bug.builds_on.as_ref() == Some(&other.id));
+        let earlier = fixed_bugs(config).filter(|other| bug.builds_on.as_ref() == Some(&other.id));
         Self::of_rules(
             bug.fixed_rules().chain(earlier.flat_map(Bug::fixed_rules)).filter(|(key, _)| has_bug && is_buggy(key)),
         )
     }
 
-    /// The fixes of Kafka that `custom` lacks, if it has changed only rules of `release`, which lacks them too.
-    pub(super) fn of_kafka(custom: &Custom, release: &Custom) -> Vec<(&'static Bug, Self)> {
+    /// The fixes of Kafka that `config` lacks, if it has changed only rules of `release`, which lacks them too.
+    pub(super) fn of_kafka(config: &ResolvedConfig, release: &ResolvedConfig) -> Vec<(&'static Bug, Self)> {
         let is_in_release =
             |bug: &&'static Bug| Self::within(bug, release).is_some_and(|fix| fix.kafka_bugs(release).contains(bug));
-        fixed_bugs(custom).filter(is_in_release).filter_map(|bug| Some((bug, Self::within(bug, custom)?))).collect()
+        fixed_bugs(config).filter(is_in_release).filter_map(|bug| Some((bug, Self::within(bug, config)?))).collect()
     }
 
     /// One change that sets the rules of all `repairs`.
@@ -93,17 +93,17 @@ impl Repair {
     }
 
     /// The bugs of Kafka's history whose fix is exactly this change, even if a user has put them into the design.
-    pub(super) fn historic_bugs(&self, custom: &Custom) -> impl Iterator<Item = &'static Bug> {
-        fixed_bugs(custom).filter(|bug| {
-            Self::of_bug(bug).as_ref() == Some(self) && (bug.mutant.is_some() || Self::within(bug, custom).is_some())
+    pub(super) fn historic_bugs(&self, config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
+        fixed_bugs(config).filter(|bug| {
+            Self::of_bug(bug).as_ref() == Some(self) && (bug.mutant.is_some() || Self::within(bug, config).is_some())
         })
     }
 
     /// True if the design has the bug's mutant or one of its rules, and this change replaces that.
-    pub(super) fn removes(&self, bug: &'static Bug, custom: &Custom) -> bool {
+    pub(super) fn removes(&self, bug: &'static Bug, config: &ResolvedConfig) -> bool {
         match self {
             Self::Mutant(mutant) => bug.mutant.as_ref() == Some(mutant),
-            Self::Rule { key, .. } => Self::within(bug, custom).is_some_and(|fix| fix.changes(key)),
+            Self::Rule { key, .. } => Self::within(bug, config).is_some_and(|fix| fix.changes(key)),
         }
     }
 
@@ -117,21 +117,21 @@ impl Repair {
     }
 
     /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
-    pub(super) fn undoes_a_change(&self, custom: &Custom) -> bool {
-        let Some(rule) = custom.rules.iter().find(|rule| self.changes(&rule.name)) else { return true };
+    pub(super) fn undoes_a_change(&self, config: &ResolvedConfig) -> bool {
+        let Some(rule) = config.rules.iter().find(|rule| self.changes(&rule.name)) else { return true };
         let own = Self::rule(&rule.name, &text(&rule.value));
         let is_standard =
-            kafka_and_fixed(custom).is_some_and(|all| all.iter().any(|rules| rules[&rule.name] == rule.value));
-        !is_standard && own.findings(custom.model()).next().is_none()
+            kafka_and_fixed(config).is_some_and(|all| all.iter().any(|rules| rules[&rule.name] == rule.value));
+        !is_standard && own.findings(config.model()).next().is_none()
     }
 
     /// The bugs that this change fixes, if the design is a Kafka release that has them.
-    pub(crate) fn kafka_bugs(&self, custom: &Custom) -> Vec<&'static Bug> {
-        let bugs: Vec<_> = fixed_bugs(custom).filter(|bug| Self::within(bug, custom).as_ref() == Some(self)).collect();
+    pub(crate) fn kafka_bugs(&self, config: &ResolvedConfig) -> Vec<&'static Bug> {
+        let bugs: Vec<_> = fixed_bugs(config).filter(|bug| Self::within(bug, config).as_ref() == Some(self)).collect();
         if bugs.is_empty() {
             return bugs;
         }
-        let (Ok(question), Some(shipped)) = (Question::parse(custom.subject.name()), Shipped::named(custom.model()))
+        let (Ok(question), Some(shipped)) = (Question::parse(config.instance.name()), Shipped::named(config.model()))
         else {
             return Vec::new();
         };
@@ -148,9 +148,9 @@ impl Repair {
     }
 
     /// True if the design has a bug in this rule, and the change goes beyond Kafka's fix for it.
-    pub(super) fn skips_a_fix(&self, custom: &Custom) -> bool {
+    pub(super) fn skips_a_fix(&self, config: &ResolvedConfig) -> bool {
         let Self::Rule { key, .. } = self else { return false };
-        Self::all(custom).iter().any(|fix| fix != self && fix.changes(key) && !fix.kafka_bugs(custom).is_empty())
+        Self::all(config).iter().any(|fix| fix != self && fix.changes(key) && !fix.kafka_bugs(config).is_empty())
     }
 
     /// True if this change also sets that rule, which was once a part of it.
@@ -168,8 +168,8 @@ impl Repair {
     }
 }
 
-pub(super) fn fixed_bugs(custom: &Custom) -> impl Iterator<Item = &'static Bug> {
-    history().bugs.iter().filter(|bug| bug.protocol == custom.model() && !bug.fixed.is_empty())
+pub(super) fn fixed_bugs(config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
+    history().bugs.iter().filter(|bug| bug.protocol == config.model() && !bug.fixed.is_empty())
 }
 
 /// Completes "It disappears".
@@ -212,8 +212,8 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
 }
 
 /// The rules of the latest Kafka release, and those of the fixed variant.
-fn kafka_and_fixed(custom: &Custom) -> Option<[&'static serde_json::Value; 2]> {
-    let shipped = Shipped::named(custom.model())?;
+fn kafka_and_fixed(config: &ResolvedConfig) -> Option<[&'static serde_json::Value; 2]> {
+    let shipped = Shipped::named(config.model())?;
     let variants = (shipped.variants)();
     let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
     let kafka = closest(shipped.name, variants, KafkaRelease::latest()).unwrap_or(fixed);
@@ -222,34 +222,34 @@ fn kafka_and_fixed(custom: &Custom) -> Option<[&'static serde_json::Value; 2]> {
 
 impl Repair {
     /// The repairs that together give the design the rules of today's Kafka.
-    pub(super) fn towards_kafka(custom: &Custom) -> Vec<Self> {
-        Self::all(custom).into_iter().filter(|repair| repair.undoes_a_change(custom)).collect()
+    pub(super) fn towards_kafka(config: &ResolvedConfig) -> Vec<Self> {
+        Self::all(config).into_iter().filter(|repair| repair.undoes_a_change(config)).collect()
     }
 
     /// The repairs of a design, in the order in which they are tried: its mutant, Kafka's later fixes, its other
     /// differences from Kafka, the findings' fixes, and the fixed variant's other rules.
-    pub(crate) fn all(custom: &Custom) -> Vec<Self> {
-        let Some([kafka, fixed]) = kafka_and_fixed(custom) else { return Vec::new() };
-        let name = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
+    pub(crate) fn all(config: &ResolvedConfig) -> Vec<Self> {
+        let Some([kafka, fixed]) = kafka_and_fixed(config) else { return Vec::new() };
+        let name = Name::of(config.instance.name().split(':').next().unwrap_or_default());
         // A model can also show a finding of another model, and have its rule.
         let is_shared = |finding: &Finding| {
-            Limit::all(custom.model()).iter().any(|limit| limit.finding.as_deref() == Some(finding.name))
+            Limit::all(config.model()).iter().any(|limit| limit.finding.as_deref() == Some(finding.name))
         };
         let known: Vec<_> = FINDINGS
             .iter()
-            .filter(|finding| finding.protocol == custom.model() || is_shared(finding))
+            .filter(|finding| finding.protocol == config.model() || is_shared(finding))
             .filter_map(Repair::of)
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());
         first.extend(name.mutant.filter(|_| !super::keeps_mutant()).map(|mutant| Repair::Mutant(mutant.to_owned())));
         // The rules that no variant has are the bugs of a release.
-        let (bugs, rules): (Vec<_>, Vec<_>) = custom.rules.iter().partition(|rule| kafka.get(&rule.name).is_none());
+        let (bugs, rules): (Vec<_>, Vec<_>) = config.rules.iter().partition(|rule| kafka.get(&rule.name).is_none());
         let present = bugs.into_iter().filter(|bug| bug.value != FIXED);
         first.extend(present.map(|bug| Repair::rule(&bug.name, FIXED)));
-        for fix in fixed_bugs(custom).filter_map(|bug| Self::within(bug, custom)) {
+        for fix in fixed_bugs(config).filter_map(|bug| Self::within(bug, config)) {
             // One rule that a user has changed goes back to today's value instead.
             let has_several = matches!(&fix, Self::Rule { with, .. } if !with.is_empty());
-            if !first.contains(&fix) && (has_several || !fix.kafka_bugs(custom).is_empty()) {
+            if !first.contains(&fix) && (has_several || !fix.kafka_bugs(config).is_empty()) {
                 first.push(fix);
             }
         }

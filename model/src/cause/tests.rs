@@ -4,7 +4,7 @@ use fencepost_core::engine::fair;
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::variants::history::history;
 
 use super::limits::Limits;
@@ -12,20 +12,20 @@ use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};
 
 fn all_names_exist(registry: &Registry, protocol: &str) {
     let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
-    let model = registry.customize(&question).expect("a configuration").subject;
+    let model = registry.configure(&question).expect("a configuration").instance;
     let events = model.event_names();
     let check = |owner: &str, names: Vec<&str>, rules: &[Option<&Repair>]| {
         assert!(!names.is_empty(), "{owner} has no trigger");
         for name in names {
             assert!(events.iter().any(|event| event == name), "{owner}: {protocol} has no event `{name}`");
         }
-        let refusal = registry.customize(&super::repaired(&question, rules.iter().flatten().copied())).err();
+        let refusal = registry.configure(&super::repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
     let Limits { harms, unrelated, except, deleted, limits } = Limits::of(protocol).expect("a file");
     // Only some configurations have an optional property.
-    let own = registry.subjects().filter(|subject| subject.name().starts_with(&format!("{protocol}/")));
-    let fullest = own.chain([&model]).max_by_key(|subject| subject.properties().len()).expect("a configuration");
+    let own = registry.instances().filter(|instance| instance.name().starts_with(&format!("{protocol}/")));
+    let fullest = own.chain([&model]).max_by_key(|instance| instance.properties().len()).expect("a configuration");
     let mut properties: Vec<_> = fullest.properties().iter().map(|one| fullest.property_name(one.id)).collect();
     properties.extend(model.has_goals().then_some(fair::NAME));
     let mut listed: Vec<_> = harms.values().flatten().collect();
@@ -84,10 +84,10 @@ fn a_limit_explains_no_worse_harm_than_its_own() {
 }
 
 fn case_of(diagnoser: &Diagnoser<'_>, name: &str, property: &str, path: &str) -> Case {
-    let subject = diagnoser.registry.resolve(name).expect("a configuration");
-    let script = subject.script(&path.parse().expect("a path"));
+    let instance = diagnoser.registry.resolve(name).expect("a configuration");
+    let script = instance.script(&path.parse().expect("a path"));
     let property =
-        if property == fair::NAME { fair::PROPERTY } else { subject.find_property(property).expect("a property") };
+        if property == fair::NAME { fair::PROPERTY } else { instance.find_property(property).expect("a property") };
     diagnoser.case(Question::parse(name).expect("a name"), property, &script).expect("a violation")
 }
 
@@ -113,8 +113,8 @@ fn shrinking_names_no_cause_that_the_found_violation_lacks() {
 fn fair_runs_find_the_stall_of_the_high_watermark_and_name_it() {
     let name = "replication/fixed/general:writes=1,0,0,0:crashes=0,1,0,0:restarts=false:fences=1:fenced=B:unfences=1";
     let registry = Registry::shipped();
-    let (diagnoser, subject) = (Diagnoser::quick(&registry), registry.resolve(name).expect("a configuration"));
-    let runs = subject.fair_runs(&mut Random::new(0, 0), 10_000, &diagnoser.limits);
+    let (diagnoser, instance) = (Diagnoser::quick(&registry), registry.resolve(name).expect("a configuration"));
+    let runs = instance.fair_runs(&mut Random::new(0, 0), 10_000, &diagnoser.limits);
     let (cause, _) = diagnoser.lowered_with_cause(&case_of(&diagnoser, name, fair::NAME, &runs.stalls[0].to_string()));
     assert!(limit_of(&cause).starts_with("The high watermark waits"), "{cause:?}");
 }

@@ -6,7 +6,7 @@
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
 use fencepost_core::engine::limits::StopReason;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::fixes;
 use fencepost_core::registry::{Registry, UnknownName};
@@ -16,28 +16,28 @@ use crate::bugs::Known;
 use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Limit, Repair, repaired};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
-pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {
+pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String> {
     if let Some(Known::Limit(limit, protocol)) = Known::named(given)
-        && protocol == custom.model()
+        && protocol == config.model()
     {
         return vec![limit.name()];
     }
-    Fix::named(fixes(), given).iter().filter(|fix| fix.model == custom.model()).map(|fix| fix.name.to_owned()).collect()
+    Fix::named(fixes(), given).iter().filter(|fix| fix.model == config.model()).map(|fix| fix.name.to_owned()).collect()
 }
 
 /// Checks a name that a user has written, and returns the causes that it selects. The design need not have them.
-pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Result<Vec<String>, UnknownName> {
+pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry) -> Result<Vec<String>, UnknownName> {
     let successors = Limit::successors(given);
-    let own = if successors.is_empty() { bugs_of_model(given, custom) } else { successors.to_vec() };
+    let own = if successors.is_empty() { bugs_of_model(given, config) } else { successors.to_vec() };
     if !own.is_empty() {
         return Ok(own);
     }
     let mut names: Vec<_> = Known::all().map(Known::cause_name).collect();
-    names.extend(custom.rules.iter().map(|rule| format!("rule-{}", rule.name)));
-    names.extend(Repair::all(custom).into_iter().map(|repair| Cause::Design(repair).name("")));
-    for subject in registry.subjects().filter(|subject| Name::of(subject.name()).protocol == custom.protocol) {
-        names.extend(Name::of(subject.name()).mutant.map(str::to_owned));
-        names.extend(subject.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));
+    names.extend(config.rules.iter().map(|rule| format!("rule-{}", rule.name)));
+    names.extend(Repair::all(config).into_iter().map(|repair| Cause::Design(repair).name("")));
+    for instance in registry.instances().filter(|instance| Name::of(instance.name()).protocol == config.protocol) {
+        names.extend(Name::of(instance.name()).mutant.map(str::to_owned));
+        names.extend(instance.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));
     }
     let exact = names.iter().find(|name| name.eq_ignore_ascii_case(given)).cloned();
     exact

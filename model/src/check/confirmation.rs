@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use fencepost_core::engine::keys::About;
 use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::custom::Question;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::config::Question;
+use fencepost_core::registry::{ModelInstance, Registry};
 
 use super::effects::idle_rule;
 use super::judge::Remark;
@@ -18,7 +18,7 @@ use crate::route::{BugRun, Column, Comparison, NamedBug, Table};
 pub(super) struct Confirmations {
     /// The names of the bugs that appeared, each with a sentence about its fix.
     pub(super) confirmed: Vec<(String, String)>,
-    pub(super) remarks: Vec<(Arc<dyn Subject>, Remark)>,
+    pub(super) remarks: Vec<(Arc<dyn ModelInstance>, Remark)>,
     /// True if a search has ended at its table's rows without the bug, which another property could still show.
     pub(super) needs_all_states: bool,
 }
@@ -62,45 +62,46 @@ impl Confirmations {
             Some(Err(problem)) => Remark::Difference(format!("{} {problem}", bug.name())),
             None => return,
         };
-        self.remarks.push((Arc::clone(&buggy[0].subject), remark));
+        self.remarks.push((Arc::clone(&buggy[0].instance), remark));
     }
 }
 
 /// Each fault that the user has switched on must occur in some column, unless a limit has ended a search.
-fn absent_faults(tables: &[Table], runs: &[Run]) -> Vec<(Arc<dyn Subject>, Remark)> {
+fn absent_faults(tables: &[Table], runs: &[Run]) -> Vec<(Arc<dyn ModelInstance>, Remark)> {
     let changed = tables.iter().filter_map(|table| Some((table, table.changes.as_ref()?)));
     let columns: Vec<_> =
-        changed.clone().flat_map(|(table, _)| &table.columns).filter_map(|(_, custom)| run_of(runs, custom)).collect();
+        changed.clone().flat_map(|(table, _)| &table.columns).filter_map(|(_, config)| run_of(runs, config)).collect();
     let whole =
         columns.iter().find(|run| !run.ended_at_rows).filter(|_| columns.iter().all(|run| run.unviolated.is_some()));
     let Some((run, rest)) = whole.and_then(|run| Some((run, run.unviolated.as_ref()?))) else { return Vec::new() };
     let has_occurred = |key: &str| {
-        let mut observed = columns.iter().filter_map(|run| run.subject.observed());
+        let mut observed = columns.iter().filter_map(|run| run.instance.observed());
         observed.any(|seen| seen.faults.iter().any(|fault| fault.key == key && seen.has(fault)))
     };
-    let keys = run.job.custom.iter().flat_map(|custom| &custom.bounds).filter(|key| {
+    let keys = run.job.config.iter().flat_map(|config| &config.bounds).filter(|key| {
         changed.clone().flat_map(|(_, changes)| &changes.bounds).any(|(name, _)| key.is_named(name))
             && !has_occurred(&key.name)
     });
     let remarks = keys.flat_map(|key| {
         let absent = rest.absent_faults(&|other| other == key.name).into_iter();
-        absent.map(|sentence| (Arc::clone(&run.subject), Remark::Untested(Some(key.name.clone()), sentence)))
+        absent.map(|sentence| (Arc::clone(&run.instance), Remark::Untested(Some(key.name.clone()), sentence)))
     });
     remarks.collect()
 }
 
 /// The user's rules must take effect in some table, unless they only repeat the fix.
-fn idle_change(tables: &[Table], runs: &[Run], limits: &Limits) -> Option<(Arc<dyn Subject>, Remark)> {
+fn idle_change(tables: &[Table], runs: &[Run], limits: &Limits) -> Option<(Arc<dyn ModelInstance>, Remark)> {
     let changed = tables.iter().filter_map(|table| run_of(runs, table.column(Column::Change)?));
-    let pairs = changed.filter_map(|run| Some((run, run.job.custom.as_ref()?, run.job.baseline.as_ref()?)));
-    let remarks =
-        pairs.filter(|(_, with, without)| with.subject.name() != without.subject.name()).map(|(run, with, without)| {
+    let pairs = changed.filter_map(|run| Some((run, run.job.config.as_ref()?, run.job.baseline.as_ref()?)));
+    let remarks = pairs.filter(|(_, with, without)| with.instance.name() != without.instance.name()).map(
+        |(run, with, without)| {
             let is_own =
                 |rule: &&About| !without.rules.iter().any(|other| other.name == rule.name && other.value == rule.value);
             let keys: Vec<_> = with.rules.iter().filter(is_own).map(|rule| rule.name.as_str()).collect();
             run.unviolated.as_ref()?;
-            Some((Arc::clone(&run.subject), idle_rule(&keys.join(", "), [with, without], None, limits)?))
-        });
+            Some((Arc::clone(&run.instance), idle_rule(&keys.join(", "), [with, without], None, limits)?))
+        },
+    );
     remarks.collect::<Option<Vec<_>>>()?.into_iter().next()
 }
 
@@ -111,11 +112,12 @@ fn is_stopped(bug: &NamedBug, case: &Case, diagnoser: &Diagnoser<'_>) -> bool {
 
 /// The bug's counterexample, if its fix stops that.
 fn on_own_steps(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
-    let (diagnoser, subject, BugRun { property, path, .. }) = (Diagnoser::quick(registry), &run.subject, &bug.shortest);
+    let (diagnoser, instance, BugRun { property, path, .. }) =
+        (Diagnoser::quick(registry), &run.instance, &bug.shortest);
     let violation = || {
         let (_, _, shortest) = run.paths().find(|(_, id, _)| id == property)?;
-        let script = subject.stored_script(path.as_ref().unwrap_or(shortest)).ok()?;
-        diagnoser.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, &script)
+        let script = instance.stored_script(path.as_ref().unwrap_or(shortest)).ok()?;
+        diagnoser.case(Question::parse(instance.name()).ok()?, instance.find_property(property).ok()?, &script)
     };
     let case = violation().ok_or("does not appear")?;
     if is_stopped(bug, &case, &diagnoser) { Ok(case) } else { Err("remains with its fix") }
@@ -123,9 +125,9 @@ fn on_own_steps(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, 
 
 /// A violation of the run that has the bug as its cause, and that its fix stops.
 fn within_own_bounds(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
-    let (diagnoser, subject) = (Diagnoser::quick(registry), run.subject.as_ref());
+    let (diagnoser, instance) = (Diagnoser::quick(registry), run.instance.as_ref());
     let BugRun { configuration, property, path } = &bug.shortest;
-    let mut found: Vec<_> = run.paths().filter_map(|(_, id, path)| diagnoser.case_at(subject, path, id)).collect();
+    let mut found: Vec<_> = run.paths().filter_map(|(_, id, path)| diagnoser.case_at(instance, path, id)).collect();
     found.sort_by_key(|case| case.property_id() != property);
     let has_the_bug = |case: &&Case| {
         // A brief table names only the causes of its rows.
@@ -149,7 +151,7 @@ fn within_own_bounds(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<C
     let shown =
         found.iter().filter(|case| is_fixed(case)).find(has_the_bug).cloned().or_else(|| hidden().filter(is_fixed));
     shown.ok_or(match found.iter().any(|case| case.property_id() == property) {
-        _ if subject.walks().is_some() => "These random walks do not show the bug",
+        _ if instance.walks().is_some() => "These random walks do not show the bug",
         true => "These bounds show another cause, and not the bug",
         false => "These bounds are too small to show the bug",
     })

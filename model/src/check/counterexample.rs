@@ -2,7 +2,7 @@
 
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::timeline::Frame;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::{ModelInstance, Registry};
 
 use crate::cause::{Diagnosis, Told};
 use crate::route::mistake_in;
@@ -21,9 +21,9 @@ pub(crate) struct Counterexample {
 }
 
 impl Counterexample {
-    pub(crate) fn of(subject: &dyn Subject, path: &Indices, id: &str) -> Self {
-        let property = subject.properties()[subject.find_property(id).expect("the path violates a property")];
-        let timeline = subject.timeline(path).expect("the search found this path");
+    pub(crate) fn of(instance: &dyn ModelInstance, path: &Indices, id: &str) -> Self {
+        let property = instance.properties()[instance.find_property(id).expect("the path violates a property")];
+        let timeline = instance.timeline(path).expect("the search found this path");
         let step = |frame: &Frame| {
             let effects: Vec<_> = frame.scene.events.iter().map(|event| event.text.as_str()).collect();
             (frame.action.lines().next().unwrap_or_default().to_owned(), effects.join("; "))
@@ -40,12 +40,12 @@ impl Counterexample {
     }
 
     /// Repeats the steps with the cause's fix, to find the step at which the design errs.
-    pub(crate) fn explain(&mut self, registry: &Registry, subject: &dyn Subject, cause: Option<&Diagnosis>) {
+    pub(crate) fn explain(&mut self, registry: &Registry, instance: &dyn ModelInstance, cause: Option<&Diagnosis>) {
         let Self { path, property, harm, .. } = &*self;
         let timeline =
-            subject.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some());
-        let mistake =
-            timeline.map(|timeline| mistake_in(registry, Told { subject, path, property, timeline: &timeline }, cause));
+            instance.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some());
+        let mistake = timeline
+            .map(|timeline| mistake_in(registry, Told { instance, path, property, timeline: &timeline }, cause));
         self.explanation = mistake
             .filter(|mistake| mistake.why != *harm)
             .map(|one| (one.heading(), format!("{} {}", one.why, one.instead.as_deref().unwrap_or_default())));

@@ -3,7 +3,7 @@
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use indexmap::IndexSet;
 
 use super::judge::Remark;
@@ -21,7 +21,7 @@ impl OwnCheck {
     pub(super) fn missing_effects(&self, run: &Run, registry: &Registry, limits: &Limits) -> Vec<Remark> {
         let (Some(rest), untested) = (&run.unviolated, &self.expected.untested) else { return Vec::new() };
         let keys = self
-            .custom
+            .config
             .bounds
             .iter()
             .filter(|key| self.changes(&key.name) && !untested.iter().any(|name| key.is_named(name)));
@@ -33,11 +33,11 @@ impl OwnCheck {
             self.story.as_ref().map_or_else(|| question.clone(), |story| story.in_bounds(question))
         };
         let mut rules =
-            without_each_rule(&self.given, &self.custom, &|question| registry.customize(&in_bounds(question)).ok());
+            without_each_rule(&self.given, &self.config, &|question| registry.configure(&in_bounds(question)).ok());
         rules.retain(|(key, _)| !untested.iter().any(|name| name.eq_ignore_ascii_case(key)));
         let rules = rules
             .iter()
-            .filter_map(|(key, without)| idle_rule(key, [&self.custom, without], self.story.as_ref(), limits));
+            .filter_map(|(key, without)| idle_rule(key, [&self.config, without], self.story.as_ref(), limits));
         faults.chain(rules).collect()
     }
 
@@ -54,19 +54,19 @@ impl OwnCheck {
 /// A remark unless some state that `with` reaches has other successors in `without`, which lacks the rule `key`.
 pub(super) fn idle_rule(
     key: &str,
-    [with, without]: [&Custom; 2],
+    [with, without]: [&ResolvedConfig; 2],
     story: Option<&Story>,
     limits: &Limits,
 ) -> Option<Remark> {
-    let (subject, baseline) = (with.subject.as_ref(), without.subject.as_ref());
+    let (instance, baseline) = (with.instance.as_ref(), without.instance.as_ref());
     let differs = match story {
-        Some(story) => story.differs(subject, baseline, limits),
-        None if subject.state_space().is_some_and(|space| space.is_unlimited()) => {
-            let sample = subject.with_walks(subject.name().to_owned(), Some(UNLIMITED_WALKS));
+        Some(story) => story.differs(instance, baseline, limits),
+        None if instance.state_space().is_some_and(|space| space.is_unlimited()) => {
+            let sample = instance.with_walks(instance.name().to_owned(), Some(UNLIMITED_WALKS));
             sample.differs_from(baseline, limits).and_then(|differs| differs.then_some(true).ok_or(StopReason::States))
         }
         None => {
-            subject.differs_from(baseline, &Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() })
+            instance.differs_from(baseline, &Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() })
         }
     };
     match differs {
@@ -81,18 +81,18 @@ pub(super) fn idle_rule(
     }
 }
 
-/// Each rule of `given` that must take effect in `custom`, with the configuration that lacks it.
+/// Each rule of `given` that must take effect in `config`, with the configuration that lacks it.
 pub(crate) fn without_each_rule(
     given: &Question,
-    custom: &Custom,
-    build: &dyn Fn(&Question) -> Option<Custom>,
-) -> Vec<(String, Custom)> {
-    let Some((first, _)) = custom.changed_rules.first() else { return Vec::new() };
-    let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+    config: &ResolvedConfig,
+    build: &dyn Fn(&Question) -> Option<ResolvedConfig>,
+) -> Vec<(String, ResolvedConfig)> {
+    let Some((first, _)) = config.changed_rules.first() else { return Vec::new() };
+    let is_setting = |name: &str| config.bounds.iter().any(|key| key.has_kafka_name(name));
     let without = |is_left_out: &dyn Fn(&str) -> bool| {
         let rules = given.rules.iter().filter(|(name, _)| is_setting(name) || !is_left_out(name));
         build(&Question { rules: rules.cloned().collect(), ..given.clone() })
-            .filter(|other| other.changed_rules != custom.changed_rules)
+            .filter(|other| other.changed_rules != config.changed_rules)
     };
     let keys: IndexSet<_> = given.rules.iter().map(|(name, _)| name).collect();
     let single = keys.into_iter().filter_map(|key| Some((key.clone(), without(&|name| name == key)?)));

@@ -14,7 +14,7 @@ impl Run {
             return Vec::new();
         }
         let breaks = |finding: &&Finding| {
-            finding.protocol == self.subject.model()
+            finding.protocol == self.instance.model()
                 && finding.properties.contains(&id)
                 && matches!(Presence::of(finding, release), Presence::Present(_))
         };
@@ -23,8 +23,8 @@ impl Run {
 
     /// If the user has named a release: the id of each property that holds only within these bounds, with its findings.
     pub(crate) fn broken_elsewhere(&self) -> Vec<(&'static str, Vec<&'static str>)> {
-        let Some(release) = release_of(self.subject.as_ref()).filter(|_| self.job.is_named) else { return Vec::new() };
-        let all = self.subject.properties().into_iter().map(|one| (one.id, self.findings_against(one.id, release)));
+        let Some(release) = release_of(self.instance.as_ref()).filter(|_| self.job.is_named) else { return Vec::new() };
+        let all = self.instance.properties().into_iter().map(|one| (one.id, self.findings_against(one.id, release)));
         all.filter(|(_, findings)| !findings.is_empty()).collect()
     }
 }

@@ -3,7 +3,7 @@
 use fencepost_core::engine::events::Fault;
 use fencepost_core::engine::keys::{is_on, text};
 use fencepost_core::findings::terms;
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 
 /// A model, some of its keys, and what those need, in the syntax of [`terms`]. A key that enables a fault declares its
 /// needs itself.
@@ -32,17 +32,17 @@ const NEEDS: &[(&str, &str, &str)] = &[
 ];
 
 /// `is_users` selects the keys.
-pub(crate) fn without_effect(custom: &Custom, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
-    let value_of = |key: &str| custom.bound(key).as_ref().map(text);
-    let unmet = NEEDS.iter().filter(|(model, _, needs)| *model == custom.model() && !terms::meet(needs, &value_of));
+pub(crate) fn without_effect(config: &ResolvedConfig, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let value_of = |key: &str| config.bound(key).as_ref().map(text);
+    let unmet = NEEDS.iter().filter(|(model, _, needs)| *model == config.model() && !terms::meet(needs, &value_of));
     let keys = unmet.flat_map(|(_, keys, needs)| keys.split(' ').map(move |key| (key, needs.replace('|', "` or `"))));
-    let set = keys.filter(|(key, _)| is_users(key) && custom.bound(key).is_some_and(|value| is_on(&value)));
+    let set = keys.filter(|(key, _)| is_users(key) && config.bound(key).is_some_and(|value| is_on(&value)));
     set.map(|(key, needs)| format!("The key `{key}` has no effect without `{needs}`.")).collect()
 }
 
 /// The faults that other bounds rule out. A check reports them with the others that never occurred.
-pub(crate) fn blocked_faults(custom: &Custom, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
-    let faults = custom.subject.observed().unwrap_or_default().faults.into_iter();
+pub(crate) fn blocked_faults(config: &ResolvedConfig, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let faults = config.instance.observed().unwrap_or_default().faults.into_iter();
     let blocked = faults.filter(|fault| fault.enabled && fault.is_ruled_out() && is_users(&fault.key));
     blocked
         .map(|Fault { key, needs, .. }| {

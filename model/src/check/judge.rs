@@ -6,7 +6,7 @@ use std::time::Instant;
 use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Shortest;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::{ModelInstance, Registry};
 
 use super::Options;
 use super::outcome::{Run, run_of};
@@ -47,7 +47,7 @@ pub(super) struct Judge<'a> {
     pub(super) options: &'a Options,
     pub(super) runs: &'a [Run],
     /// What the named bugs have against some runs.
-    pub(super) remarks: &'a [(Arc<dyn Subject>, Remark)],
+    pub(super) remarks: &'a [(Arc<dyn ModelInstance>, Remark)],
 }
 
 impl Judge<'_> {
@@ -66,7 +66,7 @@ impl Judge<'_> {
             run.own().zip(run.telling.as_ref()).and_then(|(own, telling)| telling.difference(&own.expected, run));
         let mut remarks: Vec<_> = of_story.into_iter().chain(of_row).chain(ignored).map(Remark::Difference).collect();
         let has_violation = violations.iter().any(|one| !one.as_expected);
-        let of_bugs = self.remarks.iter().filter(|(subject, _)| Arc::ptr_eq(subject, &run.subject));
+        let of_bugs = self.remarks.iter().filter(|(instance, _)| Arc::ptr_eq(instance, &run.instance));
         remarks.extend(of_bugs.map(|(_, remark)| remark.clone()));
         if let Some(own) = run.own() {
             remarks.extend(own.differences(run).into_iter().map(Remark::Difference));
@@ -108,7 +108,7 @@ impl Judge<'_> {
         let has_cause =
             |id: &str| run.causes.get(id).zip(other.causes.get(id)).is_some_and(|(own, its)| own.name() == its.name());
         let is_added = |(index, id, path): &(usize, &'static str, &Indices)| {
-            !has_cause(id) && other.subject.follow(&run.subject.script(path), *index).is_none()
+            !has_cause(id) && other.instance.follow(&run.instance.script(path), *index).is_none()
         };
         run.paths().filter(is_added).map(|(_, id, _)| id).collect()
     }
@@ -119,7 +119,7 @@ impl Judge<'_> {
         let is_known = run.row.is_some() || run.job.expects != Expects::Matrix || self.options.bless;
         let some_fail = counted.failed != 0 || run.row.as_ref().is_some_and(|row| !row.fails.is_empty());
         Verdict {
-            configuration: run.subject.name().to_owned(),
+            configuration: run.instance.name().to_owned(),
             property: if some_fail { "others" } else { "all" }.to_owned(),
             statement: run.unviolated.as_ref().map(super::scope::Unviolated::caveat).unwrap_or_default(),
             expected: if is_known { Answer::Holds } else { Answer::Unknown },
@@ -132,14 +132,14 @@ impl Judge<'_> {
             unique: counted.progress.unique,
             generated: counted.progress.generated,
             depth: None,
-            simulated: run.subject.walks(),
+            simulated: run.instance.walks(),
             seconds: run.results.seconds + start.elapsed().as_secs_f64(),
             memory_bytes: counted.cost.memory_bytes,
         }
     }
 
     fn violation(&self, run: &Run, index: usize, shortest: &Shortest, added: &[&str]) -> Verdict {
-        let property = run.subject.properties()[index];
+        let property = run.instance.properties()[index];
         let found = match (&shortest.path, shortest.cut) {
             (Some(path), _) => Answer::FailsIn(path.steps() as u64),
             (None, cut) => cut.map_or(Answer::Holds, Answer::Cut),
@@ -156,12 +156,12 @@ impl Judge<'_> {
             (Expects::Question | Expects::Baseline, _) => Answer::Holds,
         };
         let difference = (run.counted().failed >> index & 1 == 1 && shortest.path.is_none()).then(|| {
-            let title = run.subject.property_title(property.id);
+            let title = run.instance.property_title(property.id);
             format!("{title} is violated, but the search was cut short before it had the counterexample")
         });
         let steps = run.results.narrated.get(&index).filter(|_| !matches!(expected, Answer::FailsIn(_)));
         Verdict {
-            configuration: run.subject.name().to_owned(),
+            configuration: run.instance.name().to_owned(),
             property: property.id.to_owned(),
             statement: property.statement.to_owned(),
             expected,
@@ -174,8 +174,8 @@ impl Judge<'_> {
             unique: shortest.progress.unique,
             generated: shortest.progress.generated,
             // The search measures depth in states, including the initial one. The report uses steps.
-            depth: run.subject.walks().is_none().then(|| shortest.progress.depth.saturating_sub(1)),
-            simulated: run.subject.walks(),
+            depth: run.instance.walks().is_none().then(|| shortest.progress.depth.saturating_sub(1)),
+            simulated: run.instance.walks(),
             seconds: shortest.cost.seconds,
             memory_bytes: shortest.cost.memory_bytes,
         }

@@ -1,7 +1,7 @@
 //! The length of a property's shortest violation, for a text that shows a stored or a chosen path.
 
 use fencepost_core::engine::limits::Silent;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::{ModelInstance, Registry};
 
 use crate::cause::Diagnoser;
 use crate::matrix::Matrix;
@@ -13,11 +13,11 @@ pub(crate) fn recorded(matrix: &Matrix, configuration: &str, property: &str) -> 
 }
 
 /// The length in the matrix, or else the one that a short search finds. `None` if neither knows it.
-pub(crate) fn shortest(subject: &dyn Subject, property: &str, registry: &Registry) -> Option<usize> {
+pub(crate) fn shortest(instance: &dyn ModelInstance, property: &str, registry: &Registry) -> Option<usize> {
     let searched = || {
-        let index = subject.find_property(property).ok().filter(|_| subject.walks().is_none())?;
-        let found = subject.shortest(index, &Diagnoser::quick(registry).limits, &Silent);
+        let index = instance.find_property(property).ok().filter(|_| instance.walks().is_none())?;
+        let found = instance.shortest(index, &Diagnoser::quick(registry).limits, &Silent);
         Some(found.path.filter(|_| found.cut.is_none())?.steps())
     };
-    recorded(&Matrix::embedded(subject.model()), subject.name(), property).or_else(searched)
+    recorded(&Matrix::embedded(instance.model()), instance.name(), property).or_else(searched)
 }

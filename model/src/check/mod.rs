@@ -49,7 +49,7 @@ use std::time::Instant;
 
 use fencepost_core::engine::distributed::team::TeamError;
 use fencepost_core::engine::limits::{Limits, peak_bytes};
-use fencepost_core::registry::{Entry, Registry, Subject, UnknownName};
+use fencepost_core::registry::{Entry, ModelInstance, Registry, UnknownName};
 
 use crate::matrix::{Matrix, MatrixError, Row};
 
@@ -133,7 +133,7 @@ impl Checker<'_> {
         let entries = registry.protocols.iter().filter(|_| plan.jobs.iter().any(|job| job.expects == Expects::Matrix));
         let mut matrices = Vec::new();
         for entry in entries {
-            let names = entry.subjects.iter().map(|one| one.name());
+            let names = entry.instances.iter().map(|one| one.name());
             matrices.push((entry, (self.matrix_of)(entry)?.with_later_rows(entry.model(), names)));
             options.bless.then(|| Matrix::prepare_write(&options.matrix, entry.name)).transpose()?;
         }
@@ -203,11 +203,11 @@ impl Checker<'_> {
         let item = |job: &Job| {
             let matrix =
                 matrices.iter().find(|(entry, _)| entry.name == job.protocol && job.expects == Expects::Matrix);
-            let row = matrix.and_then(|(_, matrix)| matrix.row(job.subject.name()));
+            let row = matrix.and_then(|(_, matrix)| matrix.row(job.instance.name()));
             // The stored state count estimates the run time, even if the matrix is about to be rewritten.
             let weight = matrix.map_or(UNKNOWN_SIZE, |_| row.map_or(0, |row| row.unique));
             Item {
-                subject: Arc::clone(&job.subject),
+                instance: Arc::clone(&job.instance),
                 protocol: job.protocol,
                 row: row.filter(|_| !options.bless).cloned(),
                 weight,
@@ -216,7 +216,7 @@ impl Checker<'_> {
         let (stories, mut jobs): (Vec<_>, Vec<_>) =
             jobs.iter().partition(|job| job.own.iter().any(|own| own.story.is_some()));
         // Random walks cannot be split across workers, so each process takes them itself afterwards.
-        jobs.sort_by_key(|job| options.spread.is_some() && job.subject.walks().is_some());
+        jobs.sort_by_key(|job| options.spread.is_some() && job.instance.walks().is_some());
         let items: Vec<_> = jobs.iter().map(|job| item(job)).collect();
         let short = look::options(options).filter(|_| jobs.len() + stories.len() > 1);
         let looks: Vec<_> = stories.iter().map(|job| Some(story::execute(job, &item(job), short.as_ref()?))).collect();
@@ -224,7 +224,7 @@ impl Checker<'_> {
         let ((results, deciders), places) = match &options.spread {
             Some(spread) => {
                 let (exhaustive, sampled) =
-                    items.split_at(items.partition_point(|item| item.subject.walks().is_none()));
+                    items.split_at(items.partition_point(|item| item.instance.walks().is_none()));
                 let (mut results, places) = spread::execute(exhaustive, options, spread, watcher.as_ref())?;
                 results.extend(execute(sampled, options, false, &progress::Nothing));
                 let deciders =
@@ -276,20 +276,20 @@ fn stale(matrices: &[(&Entry, Matrix)]) -> Vec<String> {
             if !rows.insert(row.configuration.as_str()) {
                 stale.push(format!("the matrix has two rows for {}", row.configuration));
             }
-            let Some(subject) = entry.subjects.iter().find(|subject| subject.name() == row.configuration) else {
+            let Some(instance) = entry.instances.iter().find(|instance| instance.name() == row.configuration) else {
                 stale.push(format!("the matrix has a row for {}, which is not a configuration", row.configuration));
                 continue;
             };
-            let properties: Vec<_> = subject.properties().iter().map(|property| property.id).collect();
+            let properties: Vec<_> = instance.properties().iter().map(|property| property.id).collect();
             for name in row.fails.keys().chain(&row.vacuous) {
                 if !properties.contains(&name.as_str()) {
                     stale.push(format!("the row of {} names {name}, which is not a property", row.configuration));
                 }
             }
         }
-        for subject in &entry.subjects {
-            if !rows.contains(subject.name()) {
-                stale.push(format!("{} has no row in the matrix", subject.name()));
+        for instance in &entry.instances {
+            if !rows.contains(instance.name()) {
+                stale.push(format!("{} has no row in the matrix", instance.name()));
             }
         }
     }
@@ -302,18 +302,18 @@ fn bless(matrices: &[(&Entry, Matrix)], runs: &[Run], options: &Options) -> Resu
         return Err(CheckError::BlessRefused("a run was cut short".to_owned()));
     }
     if let Some(run) = runs.iter().find(|run| run.counted().ignored.is_some()) {
-        return Err(CheckError::BlessRefused(format!("a handler of {} ignores an event", run.subject.name())));
+        return Err(CheckError::BlessRefused(format!("a handler of {} ignores an event", run.instance.name())));
     }
     let mut changed = Vec::new();
     for (entry, old) in matrices {
         let of_protocol = runs.iter().filter(|run| run.job.protocol == entry.name);
         // A configuration that did not run keeps its stored row.
-        let row = |subject: &Arc<dyn Subject>| -> Option<Row> {
-            let run = of_protocol.clone().find(|run| run.subject.name() == subject.name());
-            run.map(verdict::row).or_else(|| old.row(subject.name()).cloned())
+        let row = |instance: &Arc<dyn ModelInstance>| -> Option<Row> {
+            let run = of_protocol.clone().find(|run| run.instance.name() == instance.name());
+            run.map(verdict::row).or_else(|| old.row(instance.name()).cloned())
         };
         let new = Matrix {
-            rows: entry.subjects.iter().filter_map(row).collect(),
+            rows: entry.instances.iter().filter_map(row).collect(),
             labels_beyond_smoke: verdict::unmet_labels(of_protocol.clone(), false),
             antecedents_beyond_smoke: verdict::unmet_antecedents(of_protocol, false),
         };

@@ -10,8 +10,8 @@ use fencepost_core::engine::keys::About;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Counted;
-use fencepost_core::registry::custom::Custom;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::config::ResolvedConfig;
+use fencepost_core::registry::{ModelInstance, Registry};
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 use serde_json::{Value, json};
@@ -31,7 +31,7 @@ use crate::story::Story;
 /// What a check established about one configuration.
 pub(crate) struct Run {
     pub(crate) job: Job,
-    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) instance: Arc<dyn ModelInstance>,
     /// Its row in the matrix, as far as its search can confirm that.
     pub(super) row: Option<Row>,
     pub(super) results: Results,
@@ -61,25 +61,25 @@ impl Run {
         has_failed_rows: bool,
         limits: &Limits,
     ) -> Self {
-        let (subject, counted) =
-            (job.subject.as_ref(), results.counted.as_ref().expect("every configuration is counted"));
+        let (instance, counted) =
+            (job.instance.as_ref(), results.counted.as_ref().expect("every configuration is counted"));
         if let Some(row) = &mut row {
-            decider.adapt(row, subject, counted);
+            decider.adapt(row, instance, counted);
         }
         let (mut unviolated, ended_at_rows) =
-            (Unviolated::of(subject, counted), has_failed_rows && results.cut().is_none());
+            (Unviolated::of(instance, counted), has_failed_rows && results.cut().is_none());
         if let (Some(rest), Decider::Lean { unchecked }) = (&mut unviolated, decider) {
-            rest.skip(subject, unchecked & !counted.failed);
+            rest.skip(instance, unchecked & !counted.failed);
         }
         // A search that has not visited all states does not know which faults never occur.
         unviolated.iter_mut().filter(|_| ended_at_rows).for_each(|rest| rest.observed = None);
         let failed_assertion =
-            (results.cut() == Some(StopReason::Panicked)).then(|| subject.failed_assertion(limits)).flatten();
-        let (job, subject, (causes, judged, counterexample)) =
-            (job.clone(), Arc::clone(&job.subject), Default::default());
+            (results.cut() == Some(StopReason::Panicked)).then(|| instance.failed_assertion(limits)).flatten();
+        let (job, instance, (causes, judged, counterexample)) =
+            (job.clone(), Arc::clone(&job.instance), Default::default());
         Self {
             job,
-            subject,
+            instance,
             row,
             results,
             decider,
@@ -99,7 +99,7 @@ impl Run {
 
     /// The index and the id of each violated property that has a counterexample, with that path.
     pub(crate) fn paths(&self) -> impl Iterator<Item = (usize, &'static str, &Indices)> {
-        let properties = self.subject.properties();
+        let properties = self.instance.properties();
         self.results
             .shortest
             .iter()
@@ -121,7 +121,7 @@ impl Run {
         let diagnoser = Story::diagnoser(self.telling.as_ref().map(|telling| &telling.story), registry);
         let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
         self.causes = wanted
-            .filter_map(|(_, id, path)| Some((id, diagnoser.diagnose_path(self.subject.as_ref(), path, id)?)))
+            .filter_map(|(_, id, path)| Some((id, diagnoser.diagnose_path(self.instance.as_ref(), path, id)?)))
             .collect();
         self.results.seconds += start.elapsed().as_secs_f64();
     }
@@ -132,8 +132,8 @@ impl Run {
         let Some((_, id, path)) = worst.and_then(|worst| self.paths().find(|(_, id, _)| *id == worst.property)) else {
             return;
         };
-        let mut counterexample = Counterexample::of(self.subject.as_ref(), path, id);
-        counterexample.explain(registry, self.subject.as_ref(), self.causes.get(id));
+        let mut counterexample = Counterexample::of(self.instance.as_ref(), path, id);
+        counterexample.explain(registry, self.instance.as_ref(), self.causes.get(id));
         self.counterexample = Some(counterexample);
     }
 
@@ -153,14 +153,14 @@ impl Run {
             all.extend(rest.missing_work().filter(|_| self.telling.is_none()));
             all.extend(rest.absent_faults(&|key| self.own().is_none_or(|own| own.story.is_none() || own.changes(key))));
         }
-        all.extend(self.job.custom.iter().flat_map(|custom| custom.warnings.clone()));
+        all.extend(self.job.config.iter().flat_map(|config| config.warnings.clone()));
         all.extend(self.telling.iter().flat_map(|telling| telling.warnings.clone()));
         all
     }
 
     /// Its bounds, unless it is a row of the matrix.
     pub(crate) fn bounds(&self) -> impl Iterator<Item = &About> {
-        self.job.custom.iter().filter(|_| self.job.expects != Expects::Matrix).flat_map(|custom| &custom.bounds)
+        self.job.config.iter().filter(|_| self.job.expects != Expects::Matrix).flat_map(|config| &config.bounds)
     }
 
     /// The line that covers the properties without a violation.
@@ -172,7 +172,7 @@ impl Run {
     pub(crate) fn violations(&self) -> Vec<&Verdict> {
         let mut all: Vec<_> =
             self.judged.verdicts[1..].iter().filter(|one| one.is_violation() || self.unviolated.is_some()).collect();
-        all.sort_by_key(|one| (one.as_expected, one.path.is_none(), harm_rank(self.subject.model(), &one.property)));
+        all.sort_by_key(|one| (one.as_expected, one.path.is_none(), harm_rank(self.instance.model(), &one.property)));
         all
     }
 
@@ -214,18 +214,18 @@ impl Run {
 
     /// What `show` and `explore` need to open it.
     pub(crate) fn arguments(&self) -> &str {
-        self.telling.as_ref().map_or(self.subject.name(), |telling| &telling.arguments)
+        self.telling.as_ref().map_or(self.instance.name(), |telling| &telling.arguments)
     }
 
     /// Its name, and its file if it has one.
     pub(crate) fn heading(&self) -> String {
         let file = self.file().map(|file| format!(" ({})", printable(&file.display().to_string())));
-        format!("{}{}", self.subject.name(), file.unwrap_or_default())
+        format!("{}{}", self.instance.name(), file.unwrap_or_default())
     }
 
     pub(crate) fn property_name(&self, id: &str) -> &'static str {
-        let index = self.subject.find_property(id).expect("a verdict names one of the properties");
-        self.subject.property_name(self.subject.properties()[index].id)
+        let index = self.instance.find_property(id).expect("a verdict names one of the properties");
+        self.instance.property_name(self.instance.properties()[index].id)
     }
 
     /// The sentences that every format prints about it. `worded` gives those of a story's variation, if any.
@@ -259,8 +259,8 @@ impl Outcome {
     }
 
     /// The run of a table's column. `None` if a limit has kept it from starting.
-    pub(crate) fn column(&self, custom: &Custom) -> Option<&Run> {
-        run_of(&self.runs, custom)
+    pub(crate) fn column(&self, config: &ResolvedConfig) -> Option<&Run> {
+        run_of(&self.runs, config)
     }
 
     /// Each of the user's questions needs evidence of its own, unless its own search was cut short.
@@ -339,9 +339,9 @@ impl Outcome {
     }
 }
 
-/// The run that was planned for `custom`, or else one with its name.
-pub(super) fn run_of<'a>(runs: &'a [Run], custom: &Custom) -> Option<&'a Run> {
-    runs.iter().filter(|run| run.job.fills(custom)).min_by_key(|run| !Arc::ptr_eq(&run.subject, &custom.subject))
+/// The run that was planned for `config`, or else one with its name.
+pub(super) fn run_of<'a>(runs: &'a [Run], config: &ResolvedConfig) -> Option<&'a Run> {
+    runs.iter().filter(|run| run.job.fills(config)).min_by_key(|run| !Arc::ptr_eq(&run.instance, &config.instance))
 }
 
 /// Adds the keys that name a cause.

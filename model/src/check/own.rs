@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::program;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::causes::{Causes, is_among};
 use super::judge::Remark;
@@ -19,7 +19,7 @@ use crate::story::{Story, is_given};
 
 #[derive(Clone)]
 pub(crate) struct OwnCheck {
-    pub(crate) custom: Custom,
+    pub(crate) config: ResolvedConfig,
     pub(crate) expected: Expected,
     /// The question file that it comes from.
     pub(crate) file: Option<PathBuf>,
@@ -92,9 +92,9 @@ impl fmt::Display for ExpectedVerdict {
 impl OwnCheck {
     /// True if the user has given this bound another value than the configuration has.
     pub(crate) fn changes(&self, key: &str) -> bool {
-        let resolved = Question::parse(self.custom.subject.name()).unwrap_or_default();
+        let resolved = Question::parse(self.config.instance.name()).unwrap_or_default();
         resolved.bounds.iter().any(|(changed, _)| changed == key)
-            && self.story.as_ref().is_none_or(|story| is_given(&story.given, &self.custom, key))
+            && self.story.as_ref().is_none_or(|story| is_given(&story.given, &self.config, key))
     }
 
     /// The first violation of a property under other rules. A story keeps to its steps.
@@ -106,10 +106,10 @@ impl OwnCheck {
         limits: &Limits,
     ) -> Result<Option<Case>, StopReason> {
         let Some(story) = &self.story else { return diagnoser.shortest(question, property, limits) };
-        let Ok(Custom { subject, .. }) = diagnoser.registry.customize(question) else { return Ok(None) };
-        let played = story.play(subject.as_ref(), limits);
+        let Ok(ResolvedConfig { instance, .. }) = diagnoser.registry.configure(question) else { return Ok(None) };
+        let played = story.play(instance.as_ref(), limits);
         match played.violations.get(&property) {
-            Some(run) => Ok(diagnoser.case(question.clone(), property, &subject.script(&run.path))),
+            Some(run) => Ok(diagnoser.case(question.clone(), property, &instance.script(&run.path))),
             None => played.counted.cut.map_or(Ok(None), Err),
         }
     }
@@ -127,7 +127,7 @@ impl OwnCheck {
         let experiments = Diagnoser { uses_record: false, ..Story::diagnoser(self.story.as_ref(), registry) };
         let objection = |(property, id, path)| {
             let (names, first) =
-                (self.expected.causes.get(&property)?, diagnoser.case_at(run.subject.as_ref(), path, id));
+                (self.expected.causes.get(&property)?, diagnoser.case_at(run.instance.as_ref(), path, id));
             let is_expected = |one: &Diagnosis, violation: &Case| is_among(names, &one.cause, violation);
             let search = |question: &Question| self.violation(&diagnoser, question, property, limits);
             let are_expected = |causes: &Causes| causes.found.iter().all(|(one, case)| is_expected(one, case));
@@ -135,7 +135,7 @@ impl OwnCheck {
             let accepted =
                 |own| if are_expected(&own) { own } else { causes(&experiments).filter(are_expected).unwrap_or(own) };
             let lead =
-                format!("{} may only fail because of {}, but", run.subject.property_title(id), names.join(" and "));
+                format!("{} may only fail because of {}, but", run.instance.property_title(id), names.join(" and "));
             Some(match causes(&diagnoser).map(accepted) {
                 None => Remark::Difference(format!("{lead} this protocol cannot name causes")),
                 Some(Causes { cut: Some(cut), .. }) => {
@@ -164,14 +164,14 @@ impl OwnCheck {
         if counted.failed != 0 || is_stopped || states_coverage || are_exercised {
             return None;
         }
-        let subject = self.custom.subject.as_ref();
-        let idleness = idleness(subject, counted).filter(|_| !has_only_faults_to_test(&self.custom, registry))?;
+        let instance = self.config.instance.as_ref();
+        let idleness = idleness(instance, counted).filter(|_| !has_only_faults_to_test(&self.config, registry))?;
         if self.story.is_some() {
             return Some(format!(
                 "{idleness}. Add that work to `steps`, or `expect` the properties that the story is about."
             ));
         }
-        let change = if subject.walks().is_some() { "Take more or longer walks, or set" } else { "Set" };
+        let change = if instance.walks().is_some() { "Take more or longer walks, or set" } else { "Set" };
         Some(format!(
             "{idleness}. {change} bounds that allow that work, or `expect` the properties that the question is about; --print-config lists the keys."
         ))
@@ -179,15 +179,15 @@ impl OwnCheck {
 
     /// Compares the number of states and the unviolated properties with what is expected.
     pub(super) fn differences(&self, run: &Run) -> Vec<String> {
-        let (subject, counted, mut differences) = (run.subject.as_ref(), run.counted(), Vec::new());
+        let (instance, counted, mut differences) = (run.instance.as_ref(), run.counted(), Vec::new());
         let Some(rest) = &run.unviolated else { return differences };
         let unique = counted.progress.unique;
         if let Some(expected) = self.expected.states.filter(|expected| *expected != unique) {
             differences.push(format!("{unique} unique states instead of {expected}"));
         }
         for (index, expected) in self.expected.verdicts.iter().filter(|(index, _)| counted.failed >> *index & 1 == 0) {
-            let id = subject.properties()[*index].id;
-            let (title, found) = (subject.property_title(id), rest.standing(id));
+            let id = instance.properties()[*index].id;
+            let (title, found) = (instance.property_title(id), rest.standing(id));
             let mismatch = format!("{title}: expected \"{expected}\", found \"{found}\"");
             match expected {
                 ExpectedVerdict::NotViolated => {}
@@ -205,10 +205,10 @@ impl OwnCheck {
 }
 
 fn other_cause((diagnosis, violation): &(Diagnosis, Case), needs_path: bool) -> String {
-    let (subject, steps) = (&violation.custom.subject, violation.path.steps());
+    let (instance, steps) = (&violation.config.instance, violation.path.steps());
     let cause = diagnosis.name_in_file().or_else(|| diagnosis.words(Length::Short));
     let cause = cause.as_deref().unwrap_or("an unknown cause");
     let path = if needs_path { format!(" --path {}", violation.path) } else { String::new() };
-    let show = format!("{} show {} --violates {}", program(), subject.name(), violation.property_name());
+    let show = format!("{} show {} --violates {}", program(), instance.name(), violation.property_name());
     format!("it fails in {steps} steps because of {cause}: {show}{path}")
 }

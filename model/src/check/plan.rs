@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use fencepost_core::engine::protocol::Tier;
-use fencepost_core::registry::custom::{Custom, Question};
-use fencepost_core::registry::{Registry, Subject, matches};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_core::registry::{ModelInstance, Registry, matches};
 
 use super::CheckError;
 use super::own::OwnCheck;
@@ -32,15 +32,15 @@ pub(crate) enum Expects {
 /// The search of one configuration.
 #[derive(Clone)]
 pub(crate) struct Job {
-    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) instance: Arc<dyn ModelInstance>,
     pub(crate) protocol: &'static str,
     pub(crate) expects: Expects,
     /// Its rules and bounds. `None` for one of many rows of the matrix, which get neither warnings nor a column.
-    pub(crate) custom: Option<Custom>,
+    pub(crate) config: Option<ResolvedConfig>,
     /// The user's question. A baseline has it too, if that is a story.
     pub(crate) own: Option<OwnCheck>,
     /// The same bounds without the user's change.
-    pub(crate) baseline: Option<Custom>,
+    pub(crate) baseline: Option<ResolvedConfig>,
     /// True if an argument has its full name, or that of a bug which it is a column of.
     pub(crate) is_named: bool,
     /// False if it runs only for a bug's table.
@@ -64,26 +64,26 @@ pub(crate) struct Plan {
 }
 
 impl Job {
-    fn new(custom: &Custom, expects: Expects) -> Self {
-        Self { custom: Some(custom.clone()), is_named: true, ..Self::of(&custom.subject, custom.protocol, expects) }
+    fn new(config: &ResolvedConfig, expects: Expects) -> Self {
+        Self { config: Some(config.clone()), is_named: true, ..Self::of(&config.instance, config.protocol, expects) }
     }
 
-    fn of(subject: &Arc<dyn Subject>, protocol: &'static str, expects: Expects) -> Self {
-        let (custom, own, baseline, is_named, is_asked, explained) = Default::default();
-        Self { subject: Arc::clone(subject), protocol, expects, custom, own, baseline, is_named, is_asked, explained }
+    fn of(instance: &Arc<dyn ModelInstance>, protocol: &'static str, expects: Expects) -> Self {
+        let (config, own, baseline, is_named, is_asked, explained) = Default::default();
+        Self { instance: Arc::clone(instance), protocol, expects, config, own, baseline, is_named, is_asked, explained }
     }
 
     pub(crate) fn is_judged(&self) -> bool {
         self.expects != Expects::Nothing
     }
 
-    /// True if a table can print it in the column of `custom`. A file or a change has expectations of its own.
-    pub(crate) fn fills(&self, custom: &Custom) -> bool {
+    /// True if a table can print it in the column of `config`. A file or a change has expectations of its own.
+    pub(crate) fn fills(&self, config: &ResolvedConfig) -> bool {
         let is_file = self.own.as_ref().is_some_and(|own| own.file.is_some());
         if is_file || self.expects == Expects::Baseline {
-            Arc::ptr_eq(&self.subject, &custom.subject)
+            Arc::ptr_eq(&self.instance, &config.instance)
         } else {
-            self.subject.name() == custom.subject.name()
+            self.instance.name() == config.instance.name()
         }
     }
 }
@@ -94,21 +94,21 @@ impl Plan {
     pub(crate) fn add_rows(&mut self, globs: &[String], all: bool, registry: &Registry) -> Result<(), CheckError> {
         let selected = registry.select(globs)?;
         for entry in &registry.protocols {
-            for subject in entry.subjects.iter().filter(|one| selected.iter().any(|other| Arc::ptr_eq(one, other))) {
-                let is_named = globs.iter().any(|glob| glob == subject.name());
-                if all || is_named || subject.tier() == Tier::Smoke {
-                    self.jobs.push(Job { is_named, is_asked: true, ..Job::of(subject, entry.name, Expects::Matrix) });
+            for instance in entry.instances.iter().filter(|one| selected.iter().any(|other| Arc::ptr_eq(one, other))) {
+                let is_named = globs.iter().any(|glob| glob == instance.name());
+                if all || is_named || instance.tier() == Tier::Smoke {
+                    self.jobs.push(Job { is_named, is_asked: true, ..Job::of(instance, entry.name, Expects::Matrix) });
                 } else {
-                    self.not_run.push(subject.name().to_owned());
+                    self.not_run.push(instance.name().to_owned());
                 }
             }
         }
-        if let Some(glob) = globs.iter().find(|glob| !self.jobs.iter().any(|job| matches(glob, job.subject.name()))) {
+        if let Some(glob) = globs.iter().find(|glob| !self.jobs.iter().any(|job| matches(glob, job.instance.name()))) {
             return Err(CheckError::OnlyFull(glob.clone()));
         }
         let count = self.jobs.len();
         for job in self.jobs.iter_mut().filter(|job| job.is_named || count <= FEW) {
-            job.custom = Question::parse(job.subject.name()).and_then(|question| registry.customize(&question)).ok();
+            job.config = Question::parse(job.instance.name()).and_then(|question| registry.configure(&question)).ok();
             job.is_named |= count == 1;
             job.explained = if job.is_named { u64::MAX } else { 0 };
         }
@@ -117,16 +117,16 @@ impl Plan {
     }
 
     /// Adds a question, and the search for the column of its baseline if it has one.
-    pub(crate) fn add_question(&mut self, own: OwnCheck, baseline: Option<Custom>) {
-        if let Some(custom) = &baseline {
+    pub(crate) fn add_question(&mut self, own: OwnCheck, baseline: Option<ResolvedConfig>) {
+        if let Some(config) = &baseline {
             let story = own.story.is_some().then(|| OwnCheck {
-                custom: custom.clone(),
+                config: config.clone(),
                 expected: <_>::default(),
                 ..own.clone()
             });
-            self.jobs.push(Job { own: story, explained: u64::MAX, ..Job::new(custom, Expects::Nothing) });
+            self.jobs.push(Job { own: story, explained: u64::MAX, ..Job::new(config, Expects::Nothing) });
         }
-        let job = Job { baseline, is_asked: true, explained: u64::MAX, ..Job::new(&own.custom, Expects::Question) };
+        let job = Job { baseline, is_asked: true, explained: u64::MAX, ..Job::new(&own.config, Expects::Question) };
         self.jobs.push(Job { own: Some(own), ..job });
     }
 
@@ -134,20 +134,20 @@ impl Plan {
     pub(crate) fn add_comparison(&mut self, comparison: Comparison, has_tables: bool, registry: &Registry) {
         let (is_brief, is_kip) = (self.is_brief, comparison.kip.is_some());
         let others = comparison.reported.iter().chain(comparison.alternatives.iter().flatten()).filter(|_| !is_brief);
-        for custom in others.chain(comparison.rejected.iter().map(|one| &one.custom)) {
-            self.column(custom, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
+        for config in others.chain(comparison.rejected.iter().map(|one| &one.config)) {
+            self.column(config, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
         }
         let is_past = comparison.bugs.iter().any(|(bug, _)| bug.past().is_some());
         for table in &comparison.tables {
             let has_change = table.column(Column::Change).is_some();
-            for (column, custom) in &table.columns {
+            for (column, config) in &table.columns {
                 let expects = match column {
                     Column::Change => Expects::Baseline,
                     _ if is_kip || *column == Column::Before || *column == Column::With && is_past => Expects::Anything,
                     _ if has_tables => Expects::Nothing,
                     _ => continue,
                 };
-                let job = self.column(custom, expects, registry);
+                let job = self.column(config, expects, registry);
                 job.explained |= if is_brief && is_kip && !has_change { rows_of(table) } else { u64::MAX };
                 if *column == Column::Change {
                     job.baseline = table.column(Column::With).or(Some(table.before())).cloned();
@@ -156,30 +156,31 @@ impl Plan {
         }
         for table in comparison.bugs.iter().flat_map(|(_, tables)| tables) {
             let is_known = self.jobs.iter().any(|job| job.fills(table.before()));
-            for (_, custom) in table.columns.iter().filter(|(column, _)| !is_known && *column != Column::Latest) {
-                self.column(custom, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
+            for (_, config) in table.columns.iter().filter(|(column, _)| !is_known && *column != Column::Latest) {
+                self.column(config, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
             }
         }
         self.comparisons.push(comparison);
     }
 
     /// The job of a column. Designs with one name share it, and a row of the matrix keeps its pinned results.
-    fn column(&mut self, custom: &Custom, expects: Expects, registry: &Registry) -> &mut Job {
+    fn column(&mut self, config: &ResolvedConfig, expects: Expects, registry: &Registry) -> &mut Job {
         // The user's change can equal another column, and must still be judged against its baseline.
         let is_enough = |job: &Job| match expects {
             Expects::Nothing => true,
             Expects::Baseline => false,
             _ => job.expects != Expects::Nothing,
         };
-        let at = self.jobs.iter().position(|job| job.fills(custom) && is_enough(job)).unwrap_or_else(|| {
+        let at = self.jobs.iter().position(|job| job.fills(config) && is_enough(job)).unwrap_or_else(|| {
             let row =
-                registry.subjects().find(|row| expects == Expects::Anything && row.name() == custom.subject.name());
-            let as_row = |row: &Arc<dyn Subject>| Job { subject: Arc::clone(row), ..Job::new(custom, Expects::Matrix) };
-            self.jobs.push(row.map_or_else(|| Job::new(custom, expects), as_row));
+                registry.instances().find(|row| expects == Expects::Anything && row.name() == config.instance.name());
+            let as_row =
+                |row: &Arc<dyn ModelInstance>| Job { instance: Arc::clone(row), ..Job::new(config, Expects::Matrix) };
+            self.jobs.push(row.map_or_else(|| Job::new(config, expects), as_row));
             self.jobs.len() - 1
         });
         let job = &mut self.jobs[at];
-        (job.is_named, job.custom) = (true, Some(custom.clone()));
+        (job.is_named, job.config) = (true, Some(config.clone()));
         job
     }
 
@@ -189,15 +190,15 @@ impl Plan {
         for comparison in &self.comparisons {
             let has_rows = |table: &&Table| table.wording.is_some() && table.column(Column::Change).is_none();
             for table in comparison.tables.iter().filter(|table| table.changes.is_some()).filter(has_rows) {
-                for (column, custom) in &table.columns {
-                    let rows: &mut Rows = all.entry(custom.subject.name().to_owned()).or_default();
+                for (column, config) in &table.columns {
+                    let rows: &mut Rows = all.entry(config.instance.name().to_owned()).or_default();
                     rows.shown |= rows_of(table);
                     rows.has_others |= *column == Column::Before;
                     rows.is_latest |= *column == Column::Latest;
                 }
             }
             // A rejected design has a row of its own.
-            all.retain(|name, _| comparison.rejected.iter().all(|one| one.custom.subject.name() != name));
+            all.retain(|name, _| comparison.rejected.iter().all(|one| one.config.instance.name() != name));
         }
         all
     }
@@ -206,5 +207,5 @@ impl Plan {
 /// The rows of a KIP's table, one bit each.
 fn rows_of(table: &Table) -> u64 {
     let names = table.wording.into_iter().flat_map(|wording| &wording.properties);
-    names.map(|name| 1 << table.before().subject.find_property(name).expect("a row has a property")).sum()
+    names.map(|name| 1 << table.before().instance.find_property(name).expect("a row has a property")).sum()
 }

@@ -97,7 +97,7 @@ impl Watcher for Bars {
             let unique: u64 = bar.unique.values().sum();
             #[expect(clippy::cast_precision_loss, reason = "for people")]
             let rate = unique as f64 / bar.start.elapsed().as_secs_f64().max(0.001);
-            let name = item.subject.name();
+            let name = item.instance.name();
             bar.shown.set_message(format!(
                 "{:>6} states {:>6}/s   {name}  depth {}",
                 short(unique),
@@ -175,7 +175,7 @@ impl Watcher for Periodic {
     }
 
     fn progress(&self, run: usize, item: &Item, progress: Progress) {
-        if let Some(line) = self.tally().line(Instant::now(), run, item.subject.name(), progress) {
+        if let Some(line) = self.tally().line(Instant::now(), run, item.instance.name(), progress) {
             let _ = writeln!(std::io::stderr(), "{line}");
         }
     }

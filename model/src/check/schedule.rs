@@ -16,7 +16,7 @@ use fencepost_core::engine::runs::{Counted, Order, Shortest};
 use fencepost_core::engine::search::Labels;
 use fencepost_core::engine::survey::{Request, Strategy};
 use fencepost_core::engine::symbolic::Findings;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 
 use crate::matrix::Row;
 
@@ -27,7 +27,7 @@ use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES, look, memory};
 /// A configuration to run, with its expected result.
 pub struct Item {
     /// The configuration to search.
-    pub subject: Arc<dyn Subject>,
+    pub instance: Arc<dyn ModelInstance>,
     /// The name of its protocol.
     pub protocol: &'static str,
     /// The expected result. `None` if the matrix has no row for it or is being rewritten.
@@ -106,7 +106,7 @@ pub(super) struct Method<'a> {
 impl Method<'_> {
     /// A row of the matrix pins its count, so it always gets the full search.
     pub(super) fn rows_of(self, item: &Item) -> Option<Rows> {
-        self.columns?.get(item.subject.name()).copied().filter(|_| item.weight == UNKNOWN_SIZE)
+        self.columns?.get(item.instance.name()).copied().filter(|_| item.weight == UNKNOWN_SIZE)
     }
 }
 
@@ -135,12 +135,12 @@ pub(crate) enum Decider {
 
 impl Decider {
     /// Removes from a row of the matrix what only the explicit search can confirm.
-    pub(super) fn adapt(self, row: &mut Row, subject: &dyn Subject, counted: &Counted) {
+    pub(super) fn adapt(self, row: &mut Row, instance: &dyn ModelInstance, counted: &Counted) {
         if matches!(self, Self::Symbolic { other_count: true } | Self::Lean { .. } | Self::Reduced) {
             (row.unique, row.generated) = (counted.progress.unique, counted.progress.generated);
         }
         if let Self::Lean { unchecked } = self {
-            let ids: Vec<_> = subject.properties().iter().map(|property| property.id.to_owned()).collect();
+            let ids: Vec<_> = instance.properties().iter().map(|property| property.id.to_owned()).collect();
             let skipped: Vec<_> = ones(unchecked).map(|index| &ids[index]).collect();
             row.fails.retain(|id, _| !skipped.contains(&id));
             row.vacuous = ids.iter().filter(|id| row.vacuous.contains(id) || skipped.contains(id)).cloned().collect();
@@ -213,7 +213,7 @@ pub(super) fn execute_with(
     let looks = [look::options(options), look::second(options)];
     for short in looks.into_iter().flatten().filter(|_| has_rivals && is_explicit_first) {
         let may_be_small = |item: &Item| {
-            item.subject.walks().is_none() && (item.weight == UNKNOWN_SIZE || item.weight <= look::LOOK_STATES)
+            item.instance.walks().is_none() && (item.weight == UNKNOWN_SIZE || item.weight <= look::LOOK_STATES)
         };
         let chosen = jobs.iter_mut().filter(|job| !job.is_over && may_be_small(job.told.item)).collect();
         side_by_side(chosen, options.threads, &|job, spare| {
@@ -223,7 +223,7 @@ pub(super) fn execute_with(
     // A search that is known to end comes before one that may take all the time.
     let mut open: Vec<_> = jobs.iter_mut().filter(|job| !job.is_over).collect();
     open.sort_by_key(|Job { told: Told { item, .. }, .. }| {
-        (item.weight == UNKNOWN_SIZE && item.subject.walks().is_none(), std::cmp::Reverse(item.weight))
+        (item.weight == UNKNOWN_SIZE && item.instance.walks().is_none(), std::cmp::Reverse(item.weight))
     });
     // The limit applies to the whole process, so one search can end the others beside it. They then run alone.
     let shares_memory = has_rivals && open.len() > 1 && options.threads > 1;
@@ -313,34 +313,34 @@ fn side_by_side<'a>(jobs: Vec<&mut Job<'a>>, threads: usize, work: &(dyn Fn(&mut
 }
 
 fn run(engine: Engine, options: &Options, whole: bool, request: &Request<'_>, told: &Told<'_>) -> (Results, Decider) {
-    let (subject, limits) = (&told.item.subject, &options.limits);
-    let smoke = (whole && subject.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
+    let (instance, limits) = (&told.item.instance, &options.limits);
+    let smoke = (whole && instance.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
     let full = (whole && options.all).then_some(FULL_LABEL_STATES);
     let request = Request {
         strategy: engine.strategy(Some(told.item.weight)),
         lean: engine == Engine::Lean,
         // The default configurations take a moment each.
-        walks: engine == Engine::Auto && subject.tier() == Tier::Full,
+        walks: engine == Engine::Auto && instance.tier() == Tier::Full,
         label_states: full.or(smoke).unwrap_or(0),
         ..*request
     };
-    let states = subject.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
+    let states = instance.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
     let survey = states.map(|states| states.survey(&request));
     let mut results = if let Some(survey) = &survey {
         collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {
         let spare = request.spare_threads.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
-        let counted = subject.count(Order::DepthFirst, 1 + spare, limits, told);
+        let counted = instance.count(Order::DepthFirst, 1 + spare, limits, told);
         collect(told.item, options, counted, &|property| {
-            let mut shortest = subject.shortest_by_stateright(property, limits, told);
+            let mut shortest = instance.shortest_by_stateright(property, limits, told);
             let first = told.paths.lock().unwrap_or_else(PoisonError::into_inner).remove(&property);
             shortest.path = shortest.path.into_iter().chain(first).min_by_key(Indices::steps);
             shortest
         })
     };
     let labels = |bound| match &survey {
-        Some(survey) => Labels { met: survey.labels(subject.label_names().len(), bound), cut: survey.cut },
-        None => subject.labels(bound, limits),
+        Some(survey) => Labels { met: survey.labels(instance.label_names().len(), bound), cut: survey.cut },
+        None => instance.labels(bound, limits),
     };
     results.smoke_labels = smoke.map(labels);
     results.full_labels = full.map(labels);
@@ -349,7 +349,7 @@ fn run(engine: Engine, options: &Options, whole: bool, request: &Request<'_>, to
         Some((_, Some(Findings { lean: Some(unchecked), .. }))) => Decider::Lean { unchecked },
         Some((_, Some(findings))) => Decider::Symbolic { other_count: findings.unmarked },
         Some((_, None)) => Decider::Fencepost,
-        None if subject.walks().is_some() => Decider::Walks,
+        None if instance.walks().is_some() => Decider::Walks,
         None => Decider::Stateright,
     };
     (results, decider)
@@ -363,7 +363,7 @@ pub(super) fn collect(
     shortest: &dyn Fn(usize) -> Shortest,
 ) -> Results {
     let mut results = Results::default();
-    for (index, property) in item.subject.properties().iter().enumerate() {
+    for (index, property) in item.instance.properties().iter().enumerate() {
         let expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
         if expected || counted.failed >> index & 1 == 1 {
             let found = shortest(index);
@@ -372,7 +372,7 @@ pub(super) fn collect(
                 && !options.bless
                 && let Some(path) = found.path.as_ref()
             {
-                results.narrated.insert(index, item.subject.narrate(path).expect("the search found this path"));
+                results.narrated.insert(index, item.instance.narrate(path).expect("the search found this path"));
             }
             results.shortest.insert(index, found);
         }

@@ -9,9 +9,9 @@ use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::runs::Counted;
 use fencepost_core::engine::survey::Request;
 use fencepost_core::findings::terms;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::{ModelInstance, Registry};
 use serde::Serialize;
 
 const LEAN: &str = "by the lean search";
@@ -22,9 +22,9 @@ const MEMBERSHIP: [(&str, &str); 2] = [
 ];
 
 /// Says what is missing if a search did not have its model's work. Without a violation, it then tested little.
-pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<&'static str> {
+pub(crate) fn idleness(instance: &dyn ModelInstance, counted: &Counted) -> Option<&'static str> {
     // A model that records no events must at least take a step.
-    let Some(seen) = subject.observed() else {
+    let Some(seen) = instance.observed() else {
         return (counted.progress.unique <= 1).then_some("No step was possible");
     };
     seen.missing_work()
@@ -32,17 +32,17 @@ pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<&'sta
 
 /// True if a fault occurred in bounds in which the model has no work to do. Either they are about a group's membership, or
 /// the question starts from built-in bounds in which a search of the fixed variant has faults but no work.
-pub(crate) fn has_only_faults_to_test(custom: &Custom, registry: &Registry) -> bool {
-    let (subject, value_of) = (custom.subject.as_ref(), |key: &str| custom.bound(key).as_ref().map(text));
+pub(crate) fn has_only_faults_to_test(config: &ResolvedConfig, registry: &Registry) -> bool {
+    let (instance, value_of) = (config.instance.as_ref(), |key: &str| config.bound(key).as_ref().map(text));
     let has_fault =
-        |one: &dyn Subject| one.observed().is_some_and(|seen| seen.faults.iter().any(|fault| seen.has(fault)));
-    if MEMBERSHIP.iter().any(|(model, bounds)| *model == custom.model() && terms::meet(bounds, &value_of)) {
-        return has_fault(subject);
+        |one: &dyn ModelInstance| one.observed().is_some_and(|seen| seen.faults.iter().any(|fault| seen.has(fault)));
+    if MEMBERSHIP.iter().any(|(model, bounds)| *model == config.model() && terms::meet(bounds, &value_of)) {
+        return has_fault(instance);
     }
-    let name = Name::of(subject.name().split(':').next().unwrap_or_default());
+    let name = Name::of(instance.name().split(':').next().unwrap_or_default());
     let question = Question { base: Name { variant: "fixed", ..name }.to_string(), ..Question::default() };
-    let Ok(Custom { subject: built_in, .. }) = registry.customize(&question) else { return false };
-    let Some(space) = built_in.state_space().filter(|_| has_fault(subject)) else { return false };
+    let Ok(ResolvedConfig { instance: built_in, .. }) = registry.configure(&question) else { return false };
+    let Some(space) = built_in.state_space().filter(|_| has_fault(instance)) else { return false };
     let has_work = || built_in.observed().is_some_and(|seen| seen.missing_work().is_none());
     let survey = space.survey(&Request { enough: &|_| has_work(), ..Request::new(&Limits::default(), &Silent) });
     survey.cut.is_none() && !has_work() && has_fault(built_in.as_ref())
@@ -112,21 +112,21 @@ impl Unchecked {
 }
 
 impl Unviolated {
-    /// For a run of `subject` that has just ended. Returns `None` if it was cut short.
-    pub(crate) fn of(subject: &dyn Subject, counted: &Counted) -> Option<Self> {
+    /// For a run of `instance` that has just ended. Returns `None` if it was cut short.
+    pub(crate) fn of(instance: &dyn ModelInstance, counted: &Counted) -> Option<Self> {
         let flags = PropertyFlags { failed: counted.failed, applied: counted.applied };
-        let observed = || subject.observed();
-        counted.cut.is_none().then(|| Self::new(subject, flags, subject.walks().is_some()).with(subject, observed()))
+        let observed = || instance.observed();
+        counted.cut.is_none().then(|| Self::new(instance, flags, instance.walks().is_some()).with(instance, observed()))
     }
 
     /// For the states of which `flags` are known, without the faults.
-    pub(crate) fn new(subject: &dyn Subject, flags: PropertyFlags, sampled: bool) -> Self {
-        let properties = subject.properties();
+    pub(crate) fn new(instance: &dyn ModelInstance, flags: PropertyFlags, sampled: bool) -> Self {
+        let properties = instance.properties();
         let ids = |bits: u64| -> Vec<_> {
             let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !flags.failed & (1 << index) != 0);
             chosen.map(|(_, property)| property.id).collect()
         };
-        let left = (properties.len()..).zip(subject.conditions()).filter(|(bit, _)| flags.applied >> bit & 1 == 1);
+        let left = (properties.len()..).zip(instance.conditions()).filter(|(bit, _)| flags.applied >> bit & 1 == 1);
         let unchecked = left.map(|(_, condition)| Unchecked {
             when: condition.outside,
             properties: ids(u64::MAX).into_iter().filter(|id| condition.properties.contains(id)).collect(),
@@ -141,15 +141,15 @@ impl Unviolated {
         }
     }
 
-    /// Adds the faults. Without a record of them, only the bounds of `subject` are known.
-    pub(crate) fn with(self, subject: &dyn Subject, observed: Option<Observed>) -> Self {
+    /// Adds the faults. Without a record of them, only the bounds of `instance` are known.
+    pub(crate) fn with(self, instance: &dyn ModelInstance, observed: Option<Observed>) -> Self {
         let ruled_out = |seen: &Observed| seen.words(&|fault| fault.is_ruled_out() && !seen.has(fault));
-        Self { impossible: observed.as_ref().map_or_else(|| subject.impossible_faults(), ruled_out), observed, ..self }
+        Self { impossible: observed.as_ref().map_or_else(|| instance.impossible_faults(), ruled_out), observed, ..self }
     }
 
     /// Notes that a lean search left out these properties, one bit each.
-    pub(crate) fn skip(&mut self, subject: &dyn Subject, skipped: u64) {
-        let properties = subject.properties().into_iter().enumerate();
+    pub(crate) fn skip(&mut self, instance: &dyn ModelInstance, skipped: u64) {
+        let properties = instance.properties().into_iter().enumerate();
         let ids: Vec<_> = properties.filter(|(index, _)| skipped >> index & 1 == 1).map(|(_, one)| one.id).collect();
         self.not_exercised.retain(|id| !ids.contains(id));
         self.unchecked.extend((!ids.is_empty()).then_some(Unchecked { when: LEAN, properties: ids }));

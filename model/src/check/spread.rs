@@ -61,11 +61,11 @@ pub(super) fn execute(
 ) -> Result<(Vec<Results>, Vec<Place>), TeamError> {
     let width = spread.width;
     let tasks = items.iter().map(|item| -> Task {
-        let subject = Arc::clone(&item.subject);
-        Arc::new(move |worker, live| subject.spread(worker, width, live))
+        let instance = Arc::clone(&item.instance);
+        Arc::new(move |worker, live| instance.spread(worker, width, live))
     });
-    let names: Vec<&str> = items.iter().map(|item| item.subject.name()).collect();
-    let identities = || items.iter().flat_map(|item| item.subject.identity().to_le_bytes());
+    let names: Vec<&str> = items.iter().map(|item| item.instance.name()).collect();
+    let identities = || items.iter().flat_map(|item| item.instance.identity().to_le_bytes());
     let common = Common {
         workers: spread.team.workers,
         width,
@@ -109,7 +109,7 @@ fn cut_short(item: &Item, options: &Options, why: StopReason, progress: Progress
 /// Converts the result of a distributed search into the form that a local check uses.
 fn of_run(item: &Item, done: &Done, options: &Options) -> Results {
     let Done { explored, seconds } = done;
-    let properties = item.subject.properties();
+    let properties = item.instance.properties();
     let (violations, examples) = explored.first.split_at(properties.len().min(explored.first.len()));
     let bits = |found: &[Option<_>]| {
         found.iter().enumerate().filter(|(_, first)| first.is_some()).fold(0_u64, |bits, (index, _)| bits | 1 << index)

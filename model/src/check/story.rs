@@ -5,7 +5,7 @@ use std::time::Instant;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::program;
 use fencepost_core::engine::runs::Shortest;
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::{ModelInstance, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::{Value, json};
 
@@ -63,8 +63,8 @@ pub(crate) struct Variation {
 /// Plays the job's story.
 pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Telling) {
     let (start, check) = (Instant::now(), job.own.as_ref().expect("the job has a question"));
-    let (story, subject) = (check.story.as_ref().expect("it is a story"), item.subject.as_ref());
-    let Told { played, impossible, limit, stall, warnings } = story.tell(subject, &options.limits);
+    let (story, instance) = (check.story.as_ref().expect("it is a story"), item.instance.as_ref());
+    let Told { played, impossible, limit, stall, warnings } = story.tell(instance, &options.limits);
     let mut counted = played.counted.clone();
     let is_expected = |index: &usize| check.expected.verdicts.get(index).is_some_and(|one| one.is_failure());
     // A limit leaves the story undecided, unless it has already failed.
@@ -77,7 +77,7 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Te
         cut: None,
         cost: played.counted.cost,
     };
-    let conditions = (subject.properties().len()..).zip(subject.conditions());
+    let conditions = (instance.properties().len()..).zip(instance.conditions());
     let is_unexpected = |stop: &Impossible| check.expected.impossible != Some(stop.step);
     let telling = Telling {
         is_stuck: limit.is_none() && impossible.as_ref().is_some_and(is_unexpected),
@@ -149,38 +149,38 @@ impl Telling {
         let states = limits.states.map_or(VARIATION_STATES, |own| own.min(VARIATION_STATES));
         let limits = Limits { states: Some(states), ..limits.clone() };
         let any = (self.story.timing == Timing::Rest).then(|| self.story.with_timing(Timing::Any, registry));
-        if let Some(Ok((story, custom))) = any {
+        if let Some(Ok((story, config))) = any {
             let left_out = story.left_out_in_words().map(|text| format!(" {text}")).unwrap_or_default();
             let passes = format!("With `timing: any`, nothing new fails.{left_out}");
             let words = Words { name: "timing", flag: "--timing any", with: "With other timings", passes: &passes };
-            self.variations.push(self.variation(registry, (&story, custom.subject.as_ref()), &words, &limits));
+            self.variations.push(self.variation(registry, (&story, config.instance.as_ref()), &words, &limits));
         }
         if !self.left.is_empty() {
             let with = format!("Some properties are not claimed {}. If they were", self.left.join(" or "));
             let passes = format!("{with}, the story would still pass.");
             let words = Words { name: "unconditional", flag: "--unconditional", with: &with, passes: &passes };
-            let subject = self.story.subject(registry, true);
-            self.variations.push(self.variation(registry, (&self.story, subject.as_ref()), &words, &limits));
+            let instance = self.story.instance(registry, true);
+            self.variations.push(self.variation(registry, (&self.story, instance.as_ref()), &words, &limits));
         }
     }
 
     fn variation(
         &self,
         registry: &Registry,
-        (story, subject): (&Story, &dyn Subject),
+        (story, instance): (&Story, &dyn ModelInstance),
         words: &Words<'_>,
         limits: &Limits,
     ) -> Variation {
-        let (played, properties) = (story.play(subject, limits), subject.properties());
+        let (played, properties) = (story.play(instance, limits), instance.properties());
         let new = played.violations.keys().filter(|index| self.failed >> *index & 1 == 0);
         let mut new: Vec<_> = new.copied().collect();
         new.sort_by_key(|index| harm_rank(story.protocol, properties[*index].id));
-        let violated: Vec<_> = new.iter().map(|index| subject.property_name(properties[*index].id)).collect();
+        let violated: Vec<_> = new.iter().map(|index| instance.property_name(properties[*index].id)).collect();
         // The experiments that name a cause would meet a failed assertion again.
         let first = new.first().filter(|_| played.counted.cut != Some(StopReason::Panicked));
         let diagnoser = Story::diagnoser(Some(story), registry);
         let cause =
-            first.and_then(|at| diagnoser.diagnose_path(subject, &played.violations[at].path, properties[*at].id));
+            first.and_then(|at| diagnoser.diagnose_path(instance, &played.violations[at].path, properties[*at].id));
         let (Words { name, flag, with, passes }, states) = (words, limits.states.unwrap_or_default());
         let escapes = self.impossible.as_ref().filter(|one| played.calm.starts.len() >= one.step);
         let text = match (&violated[..], escapes, played.counted.cut) {

@@ -188,7 +188,7 @@ fn expected_collisions(states: u64) -> f64 {
 /// One sentence for each way in which a run differs from its row, besides its violations.
 pub(super) fn differences(run: &Run, row: &Row) -> Vec<String> {
     let (counted, mut differences) = (run.counted(), Vec::new());
-    if row.simulated != run.subject.walks() {
+    if row.simulated != run.instance.walks() {
         differences.push("the matrix has other walks".to_owned());
     }
     if counted.cut.is_some() {
@@ -199,8 +199,8 @@ pub(super) fn differences(run: &Run, row: &Row) -> Vec<String> {
     for (what, expected, found) in counts.into_iter().filter(|(_, expected, found)| expected != found) {
         differences.push(format!("{found} {what} states instead of {expected}"));
     }
-    for (index, property) in run.subject.properties().iter().enumerate() {
-        let (id, title) = (property.id, run.subject.property_title(property.id));
+    for (index, property) in run.instance.properties().iter().enumerate() {
+        let (id, title) = (property.id, run.instance.property_title(property.id));
         if row.fails.contains_key(id) && counted.failed >> index & 1 == 0 {
             differences.push(format!("{title} is expected to fail, but no state violates it"));
         }
@@ -217,11 +217,11 @@ pub(super) fn differences(run: &Run, row: &Row) -> Vec<String> {
 
 /// Converts a configuration's results into a row of the matrix.
 pub(super) fn row(run: &Run) -> Row {
-    let (counted, properties) = (run.counted(), run.subject.properties());
+    let (counted, properties) = (run.counted(), run.instance.properties());
     let vacuous = properties.iter().enumerate().filter(|(index, _)| counted.applied & (1 << index) == 0);
     Row {
-        configuration: run.subject.name().to_owned(),
-        simulated: run.subject.walks(),
+        configuration: run.instance.name().to_owned(),
+        simulated: run.instance.walks(),
         unique: counted.progress.unique,
         generated: counted.progress.generated,
         fails: run.paths().map(|(_, id, path)| (id.to_owned(), path.steps() as u64)).collect(),
@@ -241,15 +241,15 @@ pub(super) fn unmet_labels<'a>(runs: impl Iterator<Item = &'a Run>, full: bool) 
     unmet(runs.flat_map(|run| {
         let labels = if full { &run.results.full_labels } else { &run.results.smoke_labels };
         let is_met = |index: usize| labels.as_ref().is_some_and(|labels| labels.met.get(index) == Some(&true));
-        run.subject.label_names().iter().enumerate().map(move |(index, name)| (*name, is_met(index)))
+        run.instance.label_names().iter().enumerate().map(move |(index, name)| (*name, is_met(index)))
     }))
 }
 
 /// The properties that no smoke configuration exercises, or with `full`, none at all.
 pub(super) fn unmet_antecedents<'a>(runs: impl Iterator<Item = &'a Run>, full: bool) -> Vec<String> {
     // The smoke list must not depend on `--all`, which can add configurations with an optional property.
-    unmet(runs.filter(|run| full || run.subject.tier() == Tier::Smoke).flat_map(|run| {
-        let properties = run.subject.properties().into_iter().enumerate();
+    unmet(runs.filter(|run| full || run.instance.tier() == Tier::Smoke).flat_map(|run| {
+        let properties = run.instance.properties().into_iter().enumerate();
         properties.map(|(index, property)| (property.id, run.counted().applied >> index & 1 == 1))
     }))
 }

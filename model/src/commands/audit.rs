@@ -34,32 +34,32 @@ impl Arguments {
         if let Some((name, states)) = self.print_graph.as_ref().zip(self.states) {
             return graph::run(name, states.get(), &self.path).map(|_| None);
         }
-        let mut subjects = self.configs.iter().map(|name| registry.resolve(name)).collect::<Result<Vec<_>, _>>()?;
-        if subjects.is_empty() {
-            subjects.extend(
+        let mut instances = self.configs.iter().map(|name| registry.resolve(name)).collect::<Result<Vec<_>, _>>()?;
+        if instances.is_empty() {
+            instances.extend(
                 registry
-                    .subjects()
-                    .filter(|subject| subject.tier() == Tier::Smoke && subject.walks().is_none())
+                    .instances()
+                    .filter(|instance| instance.tier() == Tier::Smoke && instance.walks().is_none())
                     .cloned(),
             );
         }
         let (mut states, mut ledger) = (0, Ledger::default());
-        for subject in &subjects {
-            let space = subject.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
+        for instance in &instances {
+            let space = instance.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
             match space.audit(self.states.map_or(usize::MAX, NonZeroUsize::get), true) {
                 Ok(compared) => {
-                    ledger.require(subject.name(), compared > 0, || "No state was compared.".to_owned());
+                    ledger.require(instance.name(), compared > 0, || "No state was compared.".to_owned());
                     states += compared;
                 }
                 Err(difference) => {
-                    print(format!("{}: {difference}\n", subject.name()))?;
-                    ledger.require(subject.name(), true, String::new);
+                    print(format!("{}: {difference}\n", instance.name()))?;
+                    ledger.require(instance.name(), true, String::new);
                     ledger.mark(Cause::Unexpected);
                     return Ok(Some(ledger.close()));
                 }
             }
         }
-        let checked = counted(subjects.len(), "configuration", "configurations");
+        let checked = counted(instances.len(), "configuration", "configurations");
         print(format!("Cached, symbolic and uncached results agree in {states} states of {checked}.\n"))?;
         print("No run among these states ends in a cycle that escapes the convergence properties.\n")?;
         Ok(Some(ledger.close()))

@@ -10,8 +10,8 @@ use fencepost_core::engine::distributed::team::Team;
 use fencepost_core::engine::distributed::watch::ENGINE_QUEUE;
 use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::engine::state_space::StateSpace;
-use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question};
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::config::{MAX_WALK_STEPS, Question};
+use fencepost_core::registry::{ModelInstance, Registry};
 use fencepost_fixtures::program::Outputs;
 use fencepost_fixtures::program::ledger::Conclusion;
 
@@ -218,7 +218,7 @@ impl Arguments {
         let is_final = |file: &Path| !file.exists() || file.is_file() && expected.causes == check.expected.causes;
         Ok(print(match (&check.story, &check.file) {
             (Some(_), Some(file)) if !self.overrides.change_keys() && is_final(file) => question_files::contents(file)?,
-            (Some(story), _) => question_file::print_story(story, &check.custom, &expected),
+            (Some(story), _) => question_file::print_story(story, &check.config, &expected),
             (None, Some(_)) => question_file::print(&check.given, &expected, registry)?,
             (None, None) => new_file(check, expected, registry)?,
         })?)
@@ -243,7 +243,7 @@ impl Arguments {
         for job in own.filter(|_| is_spread || self.engine != Engine::Auto) {
             match job.own.as_ref().and_then(|own| own.story.as_ref()) {
                 Some(_) => warn("a story has a search of its own, which runs on one thread"),
-                None => check_engine(job.subject.as_ref(), self.engine, is_spread)?,
+                None => check_engine(job.instance.as_ref(), self.engine, is_spread)?,
             }
         }
         if self.bless && matches!(self.engine, Engine::Symbolic | Engine::Lean) {
@@ -281,9 +281,9 @@ impl Arguments {
 
 /// Unlike a user's file, a new one gets its release in full, and shows how to expect something.
 fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Result<String, CliError> {
-    let starter = Starter::of(&check.custom).filter(|_| expected.verdicts.is_empty());
-    let example = starter.and_then(|starter| check.custom.subject.find_property(starter.property).ok());
-    let is_complete = check.custom.subject.walks().is_none() && check.custom.subject.conditions().is_empty();
+    let starter = Starter::of(&check.config).filter(|_| expected.verdicts.is_empty());
+    let example = starter.and_then(|starter| check.config.instance.find_property(starter.property).ok());
+    let is_complete = check.config.instance.walks().is_none() && check.config.instance.conditions().is_empty();
     let verdict = if is_complete { ExpectedVerdict::Holds } else { ExpectedVerdict::NotViolated };
     expected.verdicts.extend(example.map(|property| (property, verdict)));
     let base = Question::parse(registry.resolve(&check.given.base)?.name())?.base;
@@ -291,8 +291,8 @@ fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Re
 }
 
 /// Warns if another search than the chosen one will run.
-fn check_engine(subject: &dyn Subject, engine: Engine, is_spread: bool) -> Result<(), CliError> {
-    let (space, name) = (subject.state_space(), subject.name());
+fn check_engine(instance: &dyn ModelInstance, engine: Engine, is_spread: bool) -> Result<(), CliError> {
+    let (space, name) = (instance.state_space(), instance.name());
     if space.as_ref().is_some_and(StateSpace::is_unlimited) {
         if is_spread {
             return Err(CliError::Usage(
@@ -348,13 +348,16 @@ fn quiet_connections() {
 }
 
 fn list(jobs: &[Job]) -> Result<(), CliError> {
-    for Job { subject, .. } in jobs {
-        let tier = match subject.tier() {
+    for Job { instance, .. } in jobs {
+        let tier = match instance.tier() {
             Tier::Smoke => "smoke",
             Tier::Full => "full",
         };
-        let how = if subject.walks().is_some() { "; simulated" } else { "" };
-        print(super::listings::row(&format!("{tier:5}  {}  ", subject.name()), &format!("{}{how}", subject.reason())))?;
+        let how = if instance.walks().is_some() { "; simulated" } else { "" };
+        print(super::listings::row(
+            &format!("{tier:5}  {}  ", instance.name()),
+            &format!("{}{how}", instance.reason()),
+        ))?;
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use clap::Args;
 use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::{Registry, RenderError, Subject};
+use fencepost_core::registry::{ModelInstance, Registry, RenderError};
 
 use super::gallery::Questions;
 use crate::cause::Diagnoser;
@@ -85,10 +85,10 @@ impl Arguments {
             return Ok(0);
         }
         if let Some(configuration) = &self.search {
-            let (subject, limits) = (registry.resolve(configuration)?, self.limits.without_signals());
+            let (instance, limits) = (registry.resolve(configuration)?, self.limits.without_signals());
             let watched = limits.clone();
             let _watchdog = Watchdog::start(&limits, move |_| search::report_stuck(&watched));
-            search::run(subject, limits, threads(None));
+            search::run(instance, limits, threads(None));
             return Ok(0);
         }
         let folder = self.config.take_if(|name| Path::new(name).is_dir() && is_question(name, registry));
@@ -113,14 +113,14 @@ impl Arguments {
         }
         let (mut view, has_several) = (None, self.has_several_questions()?);
         let scenario = if has_several { None } else { self.scenario(registry)? };
-        if let Some(chosen @ Scenario { subject, path, property, title, notes, problem, .. }) = &scenario {
+        if let Some(chosen @ Scenario { instance, path, property, title, notes, problem, .. }) = &scenario {
             if let Some(message) = chosen.lacks(self.violates.as_deref()) {
                 warn(&message);
                 return Ok(chosen.problem_code);
             }
             notes.iter().chain(problem).for_each(|note| warn(note));
             view = Some(View {
-                subject: subject.clone(),
+                instance: instance.clone(),
                 path: path.clone(),
                 property: property.map(str::to_owned),
                 title: title.clone().or_else(|| self.overrides.title()),
@@ -160,9 +160,9 @@ impl Arguments {
         match bug.as_ref().filter(|bug| *bug.shown() != bug.shortest) {
             Some(bug) => {
                 let shown = bug.shown().open(registry, &self.limits.without_signals()).map_err(RenderError::Trace)?;
-                print_violations(shown.subject.as_ref(), &shown.path)?;
+                print_violations(shown.instance.as_ref(), &shown.path)?;
             }
-            None => view.iter().try_for_each(|view| print_violations(view.subject.as_ref(), &view.path))?,
+            None => view.iter().try_for_each(|view| print_violations(view.instance.as_ref(), &view.path))?,
         }
         let page = named.as_ref().map(|page| page.slug.as_str()).or(own.slugs().next()).filter(|_| view.is_some());
         let url = announce(address, view.as_ref(), page, is_named)?;
@@ -186,7 +186,7 @@ impl Arguments {
     fn select(&self, registry: &Registry) -> Result<Option<View>, CliError> {
         let Self { overrides, limits, .. } = self;
         let name = self.config.as_deref().unwrap_or("");
-        let Selection { subject, path, property, .. } = match &self.trace {
+        let Selection { instance, path, property, .. } = match &self.trace {
             Some(file) => {
                 let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
                 Selection::of_trace(file, &trace::read(file)?, configuration.as_deref(), registry)?
@@ -197,7 +197,7 @@ impl Arguments {
             None => Selection::named(name, self.violates.as_deref(), overrides, &Search::start(limits), registry)?,
         };
         let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
-        Ok(path.map(|path| View { subject, path, property, title: overrides.title() }))
+        Ok(path.map(|path| View { instance, path, property, title: overrides.title() }))
     }
 
     /// True if the arguments are several question files, and no flag needs a single one.
@@ -221,22 +221,22 @@ impl Arguments {
 
 /// Creates the page of the view's violation, and gives the view its title.
 fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
-    let property = view.subject.find_property(view.property.as_ref()?).ok()?;
-    let cause = Diagnoser::quick(registry).diagnose_path(view.subject.as_ref(), &view.path, view.property.as_ref()?);
-    let page = Counterexample::own(&view.subject, property, view.path.clone(), cause).titled(view.title.as_deref());
+    let property = view.instance.find_property(view.property.as_ref()?).ok()?;
+    let cause = Diagnoser::quick(registry).diagnose_path(view.instance.as_ref(), &view.path, view.property.as_ref()?);
+    let page = Counterexample::own(&view.instance, property, view.path.clone(), cause).titled(view.title.as_deref());
     view.title = Some(page.title.clone());
     Some(page)
 }
 
-fn print_violations(subject: &dyn Subject, path: &Indices) -> Result<(), CliError> {
-    let at_end = subject.violated(path).map_err(RenderError::Path)?;
-    let earlier = subject.timeline(path).as_ref().map(first_violations).unwrap_or_default();
-    for claim in subject.properties() {
+fn print_violations(instance: &dyn ModelInstance, path: &Indices) -> Result<(), CliError> {
+    let at_end = instance.violated(path).map_err(RenderError::Path)?;
+    let earlier = instance.timeline(path).as_ref().map(first_violations).unwrap_or_default();
+    for claim in instance.properties() {
         let Some(steps) = earlier.get(claim.id).copied().or_else(|| at_end.contains(&claim).then(|| path.steps()))
         else {
             continue;
         };
-        let title = subject.property_title(claim.id);
+        let title = instance.property_title(claim.id);
         print(format!("{title} \"{}\" is violated after {}.\n", claim.statement, counted(steps)))?;
     }
     Ok(())

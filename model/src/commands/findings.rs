@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use fencepost_core::engine::keys::About;
 use fencepost_core::findings::{Finding, terms};
-use fencepost_core::registry::custom::{Question, key_and_value};
+use fencepost_core::registry::config::{Question, key_and_value};
 use fencepost_core::registry::{GENERAL, Registry, UnknownName};
 use fencepost_fixtures::program::{
     Encoding, Outputs, UNFINISHED, decode, printable, read_bytes, write_interim_report, write_report,
@@ -200,7 +200,7 @@ impl Arguments {
             return Ok(given);
         }
         let general = |protocol| {
-            registry.customize(&Question { base: format!("{protocol}/fixed/{GENERAL}"), ..Question::default() })
+            registry.configure(&Question { base: format!("{protocol}/fixed/{GENERAL}"), ..Question::default() })
         };
         let models: Vec<_> = registry.protocols.iter().filter_map(|entry| general(entry.name).ok()).collect();
         let keys: Vec<_> =

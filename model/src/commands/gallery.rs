@@ -8,7 +8,7 @@ use clap::Args;
 use fencepost_core::engine::flags::ones;
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::{Registry, Subject, UnknownName, matches};
+use fencepost_core::registry::{ModelInstance, Registry, UnknownName, matches};
 use fencepost_fixtures::program::{OutputFolder, counted};
 
 use crate::cause::{Diagnoser, harm_rank};
@@ -180,20 +180,20 @@ impl<'a> Questions<'a> {
     /// Plays the stories first, because a search can use up the time. `defaults` are further configurations to search.
     pub(super) fn answer(
         checks: &[OwnCheck],
-        defaults: &[Arc<dyn Subject>],
+        defaults: &[Arc<dyn ModelInstance>],
         limits: Limits,
         registry: &'a Registry,
     ) -> Result<Self, CliError> {
         let mut all = Self { pages: OwnPages::default(), is_cut: false, limits, registry };
         for check in checks {
-            check.custom.warnings.iter().chain(&check.custom.assumptions).for_each(|one| warn(one));
+            check.config.warnings.iter().chain(&check.config.assumptions).for_each(|one| warn(one));
             check.story.iter().try_for_each(|story| all.play(check, story))?;
         }
         for check in checks.iter().filter(|check| check.story.is_none()) {
-            all.search(&check.custom.subject, Some(check));
+            all.search(&check.config.instance, Some(check));
         }
-        for subject in defaults {
-            all.search(subject, None);
+        for instance in defaults {
+            all.search(instance, None);
         }
         Ok(all)
     }
@@ -209,7 +209,7 @@ impl<'a> Questions<'a> {
         let scenario = match told {
             Err(undecided @ CliError::Undecided { .. }) => {
                 self.is_cut = true;
-                self.without_steps(&check.custom.subject, Some(check), undecided.to_string());
+                self.without_steps(&check.config.instance, Some(check), undecided.to_string());
                 return Ok(());
             }
             other => other?,
@@ -224,22 +224,23 @@ impl<'a> Questions<'a> {
     }
 
     /// Adds the violations of a configuration, the most harmful first. Those that were found before a limit count too.
-    fn search(&mut self, shared: &Arc<dyn Subject>, check: Option<&OwnCheck>) {
-        let (subject, search) = (shared.as_ref(), Search::within(self.limits.clone()));
-        let ((counted, survey), properties, name) = (search.count(subject, None), subject.properties(), subject.name());
-        let shortest = |index| Some((index, search.shortest(subject, survey.as_ref(), index).path?));
+    fn search(&mut self, shared: &Arc<dyn ModelInstance>, check: Option<&OwnCheck>) {
+        let (instance, search) = (shared.as_ref(), Search::within(self.limits.clone()));
+        let ((counted, survey), properties, name) =
+            (search.count(instance, None), instance.properties(), instance.name());
+        let shortest = |index| Some((index, search.shortest(instance, survey.as_ref(), index).path?));
         let mut violated: Vec<_> = ones(counted.failed).filter_map(shortest).collect();
         let cut = counted.cut.or(self.limits.stopped().filter(|_| violated.len() < ones(counted.failed).count()));
         drop((search, survey));
-        violated.sort_by_key(|(index, _)| harm_rank(subject.model(), properties[*index].id));
+        violated.sort_by_key(|(index, _)| harm_rank(instance.model(), properties[*index].id));
         self.is_cut |= cut.is_some();
         let undecided =
             cut.map(|cut| format!("The search of {name} was cut short ({cut}), so it may have missed violations."));
-        let rest = Unviolated::of(subject, &counted);
+        let rest = Unviolated::of(instance, &counted);
         if violated.is_empty() {
             let passed = rest.map(|rest| {
                 let how = if rest.sampled { " on random walks, which prove nothing" } else { "" };
-                format!("{name} has no counterexample{how}.\n{}", scope::open_points(subject, &rest))
+                format!("{name} has no counterexample{how}.\n{}", scope::open_points(instance, &rest))
             });
             return self.without_steps(shared, check, undecided.or(passed).expect("a search is complete or cut short"));
         }
@@ -249,7 +250,7 @@ impl<'a> Questions<'a> {
         let page = |(index, path): (usize, Indices)| {
             let has_time = self.limits.stopped().is_none();
             let cause =
-                has_time.then(|| Diagnoser::quick(self.registry).diagnose_path(subject, &path, properties[index].id));
+                has_time.then(|| Diagnoser::quick(self.registry).diagnose_path(instance, &path, properties[index].id));
             let mut page = Counterexample::own(shared, index, path, cause.flatten());
             page.notes.extend(undecided.clone());
             page.notes.extend((!has_time).then(|| "No time was left to name the cause.".to_owned()));
@@ -260,11 +261,13 @@ impl<'a> Questions<'a> {
     }
 
     /// Prints the result of a question that has no steps to show, and gives it a page with its initial state.
-    fn without_steps(&mut self, subject: &Arc<dyn Subject>, check: Option<&OwnCheck>, result: String) {
+    fn without_steps(&mut self, instance: &Arc<dyn ModelInstance>, check: Option<&OwnCheck>, result: String) {
         warn(&result);
-        let title = check.and_then(|check| check.title.clone()).unwrap_or_else(|| subject.name().to_owned());
-        self.pages
-            .add_plain(file_of(check), PlainRun::new(subject, Indices(vec![0]), Some(title), Vec::new(), vec![result]));
+        let title = check.and_then(|check| check.title.clone()).unwrap_or_else(|| instance.name().to_owned());
+        self.pages.add_plain(
+            file_of(check),
+            PlainRun::new(instance, Indices(vec![0]), Some(title), Vec::new(), vec![result]),
+        );
     }
 }
 

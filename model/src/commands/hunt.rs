@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::key_and_value;
+use fencepost_core::registry::config::key_and_value;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 

@@ -45,8 +45,8 @@ const PROVED: &[(&str, &[&str])] = &[
 
 pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
     list(arguments, registry, "Property | Id | Statement", &|entry| {
-        let Some(subject) = with_all_properties(entry) else { return Vec::new() };
-        let rows = subject.properties().into_iter().map(|property| {
+        let Some(instance) = with_all_properties(entry) else { return Vec::new() };
+        let rows = instance.properties().into_iter().map(|property| {
             let condition = if property.assumption.is_empty() {
                 String::new()
             } else {
@@ -55,7 +55,7 @@ pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u
             let is_proved = PROVED.iter().any(|(name, ids)| *name == entry.name && ids.contains(&property.id));
             let mark = if is_proved { " [theorem: docs/protocols/proofs.md]" } else { "" };
             [
-                subject.property_name(property.id).to_owned(),
+                instance.property_name(property.id).to_owned(),
                 property.id.to_owned(),
                 format!("{}{condition}{mark}", property.statement),
             ]
@@ -86,7 +86,7 @@ pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Res
                 .collect()
         }
         None => {
-            let names = entry.subjects.iter().map(|subject| Name::of(subject.name()));
+            let names = entry.instances.iter().map(|instance| Name::of(instance.name()));
             let names: BTreeSet<_> =
                 names.filter_map(|name| if arguments.mutants { name.mutant } else { Some(name.variant) }).collect();
             names.into_iter().map(|name| [name.to_owned(), String::new(), String::new()]).collect()
@@ -98,10 +98,10 @@ pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Res
 fn limits_of(variant: &str, values: &serde_json::Value, entry: &Entry) -> String {
     let mut rows = Matrix::embedded(entry.model()).rows;
     rows.retain(|row| row.configuration.starts_with(&format!("{}/{variant}/", entry.name)));
-    let subject = with_all_properties(entry).expect("a shipped model has configurations");
-    let ids = subject.properties().into_iter().map(|property| property.id);
+    let instance = with_all_properties(entry).expect("a shipped model has configurations");
+    let ids = instance.properties().into_iter().map(|property| property.id);
     let violated = ids.filter(|id| rows.iter().any(|row| row.fails.contains_key(*id)));
-    let names: Vec<_> = violated.map(|id| subject.property_name(id)).collect();
+    let names: Vec<_> = violated.map(|id| instance.property_name(id)).collect();
     let mut summary = String::new();
     if !names.is_empty() {
         let (failing, names) = (rows.iter().filter(|row| !row.fails.is_empty()).count(), names.join(", "));

@@ -8,8 +8,8 @@ use clap::{Args, ValueEnum};
 use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
-use fencepost_core::registry::custom::Question;
-use fencepost_core::registry::{Registry, RenderError, Subject};
+use fencepost_core::registry::config::Question;
+use fencepost_core::registry::{ModelInstance, Registry, RenderError};
 
 use crate::bugs::Known;
 use crate::cause::{Diagnoser, Length, Mistake, Told};
@@ -171,19 +171,19 @@ impl Arguments {
         let selected = Selection::named(name, violates, &self.overrides, &search, registry)?;
         let text = match (self.format, &selected.path, &selected.property) {
             (_, None, Some(_)) => return Ok(1),
-            (Format::Text, None, None) => violations(selected.subject.as_ref(), &search, registry)?,
+            (Format::Text, None, None) => violations(selected.instance.as_ref(), &search, registry)?,
             (_, Some(path), property) => {
                 let is_shortest =
                     self.format == Format::Text && selected.shortest_length(registry) == Some(path.steps());
                 let claim = property.as_deref().map(|id| Claim { id, is_shortest });
-                self.formatted(&selected.subject, path, claim, registry)?
+                self.formatted(&selected.instance, path, claim, registry)?
             }
             (_, None, None) => return Err(NEEDS_PROPERTY),
         };
         let proposal = Proposal::named(name).filter(|_| self.format == Format::Text && self.overrides.is_empty());
         let heading = proposal.map(|(ours, proposal)| {
             let reason = proposal.reason().map(|reason| text::paragraph(&reason)).unwrap_or_default();
-            format!("The design {ours}\n{reason}In our model, {}:\n", selected.subject.name())
+            format!("The design {ours}\n{reason}In our model, {}:\n", selected.instance.name())
         });
         // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
         // limit.
@@ -203,16 +203,16 @@ impl Arguments {
             (if self.format == Format::Yaml { &bug.shortest } else { bug.shown() }, Search::start(&self.limits));
         let selected = Selection::of_run(run, None, &self.overrides, &search, registry)?;
         drop(search);
-        let Selection { subject, path: Some(path), .. } = &selected else { return Ok(1) };
-        let id = subject.properties()[subject.find_property(&run.property)?].id;
+        let Selection { instance, path: Some(path), .. } = &selected else { return Ok(1) };
+        let id = instance.properties()[instance.find_property(&run.property)?].id;
         print(match self.format {
             Format::Yaml => {
                 why_untraced(&bug.name()).inspect(|why| warn(why));
-                let shortest = Violation { subject: Arc::clone(subject), path: path.clone(), property: id };
+                let shortest = Violation { instance: Arc::clone(instance), path: path.clone(), property: id };
                 trace::bug_yaml(bug, &shortest, registry)?
             }
             Format::Text => self.bug_text(bug, &selected, (path, id), registry)?,
-            _ => self.formatted(subject, path, Some(Claim { id, is_shortest: false }), registry)?,
+            _ => self.formatted(instance, path, Some(Claim { id, is_shortest: false }), registry)?,
         })?;
         Ok(0)
     }
@@ -227,7 +227,7 @@ impl Arguments {
     ) -> Result<String, CliError> {
         let (checked, property) = (registry.resolve(&bug.shortest.configuration)?, &bug.shortest.property);
         let own = shown.shortest_length(registry);
-        let is_checked = checked.name() == shown.subject.name() && id == property;
+        let is_checked = checked.name() == shown.instance.name() && id == property;
         let shortest = if is_checked { own } else { length::shortest(checked.as_ref(), property, registry) };
         let is_shortest = [own, shortest] == [Some(path.steps()); 2];
         let property = checked.property_name(checked.properties()[checked.find_property(property)?].id);
@@ -241,8 +241,8 @@ impl Arguments {
             ));
             let _ = writeln!(text, "    {} show {} --violates {property}", program(), scenario::quoted(checked.name()));
         }
-        let _ = writeln!(text, "In {}:", shown.subject.name());
-        text += &self.formatted(&shown.subject, path, Some(Claim { id, is_shortest }), registry)?;
+        let _ = writeln!(text, "In {}:", shown.instance.name());
+        text += &self.formatted(&shown.instance, path, Some(Claim { id, is_shortest }), registry)?;
         for (name, title) in bug.past().map(stories_of).unwrap_or_default() {
             let _ =
                 writeln!(text, "{}  {} show {name}", paragraph(&format!("The KIP's own story: {title}.")), program());
@@ -253,32 +253,32 @@ impl Arguments {
     /// One path in the chosen format.
     fn formatted(
         &self,
-        shared: &Arc<dyn Subject>,
+        shared: &Arc<dyn ModelInstance>,
         path: &Indices,
         claim: Option<Claim<'_>>,
         registry: &Registry,
     ) -> Result<String, CliError> {
-        let (subject, property) = (shared.as_ref(), claim.map(|claim| claim.id));
+        let (instance, property) = (shared.as_ref(), claim.map(|claim| claim.id));
         Ok(match self.format {
             Format::Text => {
                 let mistake =
-                    property.and_then(|property| mistake(&Diagnoser::quick(registry), subject, path, property));
-                steps::text(subject, path, claim, self.detail(), mistake.as_ref(), &[]).map_err(RenderError::Path)?
+                    property.and_then(|property| mistake(&Diagnoser::quick(registry), instance, path, property));
+                steps::text(instance, path, claim, self.detail(), mistake.as_ref(), &[]).map_err(RenderError::Path)?
             }
-            Format::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
+            Format::Mermaid => instance.mermaid(path).map_err(RenderError::Path)?,
             Format::Svg => {
-                let timeline = subject.timeline(path).ok_or(NO_PICTURES)?;
+                let timeline = instance.timeline(path).ok_or(NO_PICTURES)?;
                 let is_past =
                     property.and_then(|id| timeline.verdict(id)).is_some_and(|one| one.since < timeline.steps());
                 if is_past { timeline.with_lasting_violations() } else { timeline }.svg(property)
             }
             Format::Html => {
                 let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
-                chosen.property = scenario::main_violation(subject, path, property);
+                chosen.property = scenario::main_violation(instance, path, property);
                 chosen.title = self.overrides.title();
                 page(&chosen, registry)?
             }
-            Format::Yaml => trace::yaml(subject, path, property.ok_or(NEEDS_PROPERTY)?)?,
+            Format::Yaml => trace::yaml(instance, path, property.ok_or(NEEDS_PROPERTY)?)?,
         })
     }
 
@@ -293,9 +293,9 @@ impl Arguments {
     }
 
     fn show_scenario(&self, chosen: &Scenario, registry: &Registry) -> Result<u8, CliError> {
-        let Scenario { subject, path, property, title, headings, notes, problem, problem_code, .. } = chosen;
-        let (subject, property) = (subject.as_ref(), *property);
-        let timeline = subject.timeline(path).ok_or(NO_PICTURES)?;
+        let Scenario { instance, path, property, title, headings, notes, problem, problem_code, .. } = chosen;
+        let (instance, property) = (instance.as_ref(), *property);
+        let timeline = instance.timeline(path).ok_or(NO_PICTURES)?;
         // A trace of the first steps could be taken for the whole, unless they violate a property.
         let is_trace = self.format == Format::Yaml;
         let refusal =
@@ -307,18 +307,22 @@ impl Arguments {
         print(match self.format {
             Format::Text => {
                 let diagnoser = Story::diagnoser(chosen.story.as_ref(), registry);
-                let mistake = property.and_then(|property| mistake(&diagnoser, subject, path, property));
+                let mistake = property.and_then(|property| mistake(&diagnoser, instance, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
                 // In a story, and in the steps that the user has typed, the length is that of the told run.
                 let is_told = !self.steps.has_path() && (chosen.story.is_some() || !self.steps.is_empty());
-                let is_shortest = |id| is_told || length::shortest(subject, id, registry) == Some(path.steps());
+                let is_shortest = |id| is_told || length::shortest(instance, id, registry) == Some(path.steps());
                 let claim = property.map(|id| Claim { id, is_shortest: is_shortest(id) });
-                text += &steps::text(subject, path, claim, self.detail(), mistake.as_ref(), headings)
+                text += &steps::text(instance, path, claim, self.detail(), mistake.as_ref(), headings)
                     .map_err(RenderError::Path)?;
-                text.extend(scenario::unviolated(subject, path).iter().chain(notes).map(|note| paragraph(note)));
-                if self.steps.is_empty() || problem.is_some() { text } else { text + &scenario::ending(subject, path)? }
+                text.extend(scenario::unviolated(instance, path).iter().chain(notes).map(|note| paragraph(note)));
+                if self.steps.is_empty() || problem.is_some() {
+                    text
+                } else {
+                    text + &scenario::ending(instance, path)?
+                }
             }
-            Format::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
+            Format::Mermaid => instance.mermaid(path).map_err(RenderError::Path)?,
             Format::Yaml => {
                 let saved = chosen.saved(chosen.cause(registry).as_ref(), registry)?;
                 saved.notes.iter().for_each(|note| warn(note));
@@ -354,81 +358,86 @@ fn page(chosen: &Scenario, registry: &Registry) -> Result<String, CliError> {
 }
 
 /// Where the design errs on a path that violates `property`, as the path's page says it.
-fn mistake(diagnoser: &Diagnoser<'_>, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Mistake> {
+fn mistake(diagnoser: &Diagnoser<'_>, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Mistake> {
     let timeline =
-        subject.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some())?;
-    let cause = diagnoser.diagnose_path(subject, path, property);
-    Some(mistake_in(diagnoser.registry, Told { subject, path, property, timeline: &timeline }, cause.as_ref()))
+        instance.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some())?;
+    let cause = diagnoser.diagnose_path(instance, path, property);
+    Some(mistake_in(diagnoser.registry, Told { instance, path, property, timeline: &timeline }, cause.as_ref()))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
-fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Result<String, CliError> {
-    let name = subject.name();
-    let custom = Question::parse(name).and_then(|question| registry.customize(&question)).ok();
-    let row_name = custom.as_ref().and_then(|custom| custom.equivalent.as_deref()).unwrap_or(name);
-    let entry = registry.protocols.iter().find(|entry| entry.subject(row_name).is_some());
+fn violations(instance: &dyn ModelInstance, search: &Search, registry: &Registry) -> Result<String, CliError> {
+    let name = instance.name();
+    let config = Question::parse(name).and_then(|question| registry.configure(&question)).ok();
+    let row_name = config.as_ref().and_then(|config| config.equivalent.as_deref()).unwrap_or(name);
+    let entry = registry.protocols.iter().find(|entry| entry.instance(row_name).is_some());
     let row = entry.and_then(|entry| Matrix::embedded(entry.model()).row(row_name).cloned());
-    let source = match (subject.walks(), &row) {
+    let source = match (instance.walks(), &row) {
         (Some(_), _) => "on random walks, which prove nothing about other paths",
         (None, Some(_)) => "according to the stored results",
         (None, None) => "within its bounds",
     };
     let (fails, notes) = match row {
-        Some(row) => (row.fails.clone(), stored_scope(subject, &row)),
-        None => find_all(subject, search)?,
+        Some(row) => (row.fails.clone(), stored_scope(instance, &row)),
+        None => find_all(instance, search)?,
     };
-    let failing: Vec<_> = subject.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
+    let failing: Vec<_> =
+        instance.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
     let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
     let (diagnoser, question) = (Diagnoser::quick(registry), Question::parse(name)?);
     for property in &failing {
         // A violation that a short search does not reach gets its cause from `--violates`.
         let found =
-            diagnoser.shortest(&question, subject.find_property(property.id)?, &diagnoser.limits).ok().flatten();
+            diagnoser.shortest(&question, instance.find_property(property.id)?, &diagnoser.limits).ok().flatten();
         let cause = found.and_then(|violation| diagnoser.diagnose(&violation).words(Length::Short));
         let cause = cause.map(|words| format!(", {words}")).unwrap_or_default();
-        let _ = writeln!(text, "  {}: {} steps{cause}", subject.property_title(property.id), fails[property.id]);
+        let _ = writeln!(text, "  {}: {} steps{cause}", instance.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);
     }
-    let _ =
-        writeln!(text, "{notes}\nTo see one: {} show {name} --violates {}", program(), subject.property_name(first.id));
+    let _ = writeln!(
+        text,
+        "{notes}\nTo see one: {} show {name} --violates {}",
+        program(),
+        instance.property_name(first.id)
+    );
     Ok(text)
 }
 
 /// A row of the matrix records neither the faults that occurred nor the conditions that its run left.
-fn stored_scope(subject: &dyn Subject, row: &Row) -> String {
+fn stored_scope(instance: &dyn ModelInstance, row: &Row) -> String {
     let mut flags = PropertyFlags::default();
-    for (index, property) in subject.properties().iter().enumerate() {
+    for (index, property) in instance.properties().iter().enumerate() {
         flags.failed |= u64::from(row.fails.contains_key(property.id)) << index;
         flags.applied |= u64::from(!row.vacuous.iter().any(|id| id == property.id)) << index;
     }
-    let rest = Unviolated::new(subject, flags, subject.walks().is_some());
-    let (program, name) = (program(), subject.name());
-    scope::gaps(subject, &rest)
+    let rest = Unviolated::new(instance, flags, instance.walks().is_some());
+    let (program, name) = (program(), instance.name());
+    scope::gaps(instance, &rest)
         + &format!(
             "  For the faults that occur and the properties that they switch off: {program} check {name} --format summary\n"
         )
 }
 
 /// The length of the shortest counterexample of each violated property, and what is known about the others.
-fn find_all(subject: &dyn Subject, search: &Search) -> Result<(BTreeMap<String, u64>, String), CliError> {
+fn find_all(instance: &dyn ModelInstance, search: &Search) -> Result<(BTreeMap<String, u64>, String), CliError> {
     let undecided = |cut| {
         Err(CliError::Undecided {
             property: "the list of violations".to_owned(),
-            configuration: subject.name().to_owned(),
+            configuration: instance.name().to_owned(),
             cut,
         })
     };
-    let (counted, survey) = search.count(subject, None);
+    let (counted, survey) = search.count(instance, None);
     counted.cut.map_or(Ok(()), undecided)?;
     let mut fails = BTreeMap::new();
     for (index, property) in
-        subject.properties().iter().enumerate().filter(|(index, _)| counted.failed >> index & 1 == 1)
+        instance.properties().iter().enumerate().filter(|(index, _)| counted.failed >> index & 1 == 1)
     {
-        let found = search.shortest(subject, survey.as_ref(), index);
+        let found = search.shortest(instance, survey.as_ref(), index);
         found.cut.map_or(Ok(()), undecided)?;
         fails.extend(found.path.map(|path| (property.id.to_owned(), path.steps() as u64)));
     }
-    let rest = Unviolated::of(subject, &counted).expect("the run was not cut short");
-    Ok((fails, scope::open_points(subject, &rest)))
+    let rest = Unviolated::of(instance, &counted).expect("the run was not cut short");
+    Ok((fails, scope::open_points(instance, &rest)))
 }

@@ -38,10 +38,10 @@ pub(super) struct Arguments {
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
         self.overrides.take_file(&mut self.config);
-        let subject = registry.resolve(&self.overrides.name(&self.config, registry)?)?;
+        let instance = registry.resolve(&self.overrides.name(&self.config, registry)?)?;
         let mut out = std::io::BufWriter::new(std::io::stdout().lock());
         for number in 0..self.count {
-            let document = traces::of(subject.as_ref()).simulated(self.seed, number, self.depth as usize)?;
+            let document = traces::of(instance.as_ref()).simulated(self.seed, number, self.depth as usize)?;
             let text = document.to_yaml().map_err(|error| CliError::Invalid(error.message))?;
             let separator = if number > 0 { "---\n" } else { "" };
             let written = write!(out, "{separator}{text}");

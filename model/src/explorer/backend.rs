@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 
 /// The maximum number of child processes, each serving one configuration. They keep no state, so one that has ended
 /// is restarted at the next request for it.
@@ -18,13 +18,13 @@ const CAPACITY: usize = 4;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The child's side: prints its address, then serves until standard input closes.
-pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
+pub(crate) fn serve(instance: &dyn ModelInstance) -> io::Result<()> {
     // Stateright prefers files in `./ui` to its own assets. The directory is deleted at once, so it stays empty.
     std::env::set_current_dir(tempfile::tempdir()?)?;
     let address = TcpListener::bind("127.0.0.1:0")?.local_addr()?;
     writeln!(io::stdout(), "{address}")?;
     exit_with_input();
-    subject.serve(address);
+    instance.serve(address);
     Ok(())
 }
 

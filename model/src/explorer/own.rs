@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 use fencepost_core::registry::names::trace_id_prefix;
 use fencepost_fixtures::program::printable;
 use serde::Serialize;
@@ -18,7 +18,7 @@ pub(crate) struct PlainRun {
     pub(crate) slug: String,
     pub(super) title: String,
     #[serde(skip)]
-    pub(super) subject: Arc<dyn Subject>,
+    pub(super) instance: Arc<dyn ModelInstance>,
     #[serde(skip)]
     pub(super) path: Indices,
     /// The steps of a story, each with the number of the model's steps before it.
@@ -31,16 +31,16 @@ pub(crate) struct PlainRun {
 
 impl PlainRun {
     pub(crate) fn new(
-        subject: &Arc<dyn Subject>,
+        instance: &Arc<dyn ModelInstance>,
         path: Indices,
         title: Option<String>,
         headings: Vec<(usize, String)>,
         results: Vec<String>,
     ) -> Self {
-        let name = trace_id_prefix(&format!("{}:{path}", subject.name()));
+        let name = trace_id_prefix(&format!("{}:{path}", instance.name()));
         let slug = name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-");
-        let title = title.unwrap_or_else(|| format!("A scenario in {}", subject.name()));
-        Self { slug, title, subject: Arc::clone(subject), path, headings, results, file: None }
+        let title = title.unwrap_or_else(|| format!("A scenario in {}", instance.name()));
+        Self { slug, title, instance: Arc::clone(instance), path, headings, results, file: None }
     }
 }
 

@@ -6,9 +6,9 @@ use fencepost_core::engine::program;
 use fencepost_core::engine::timeline;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::OWN_MODEL;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{Registry, RenderError, Subject};
+use fencepost_core::registry::{ModelInstance, Registry, RenderError};
 use fencepost_fixtures::variants::KafkaRelease;
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
@@ -98,7 +98,7 @@ impl<'a> Pages<'a> {
         if !complete {
             index::list_once(&mut overview, &mut bugs);
         }
-        let is_about_kafka = entries.iter().any(|entry| entry.subject.model() != OWN_MODEL);
+        let is_about_kafka = entries.iter().any(|entry| entry.instance.model() != OWN_MODEL);
         let (entries, plain, overview, bugs) = (Serde(entries), Serde(plain), Serde(overview), Serde(bugs));
         let context = context! { entries, plain, releases, overview, bugs, complete, is_about_kafka, question };
         self.render("index.html", context)
@@ -130,25 +130,25 @@ impl<'a> Pages<'a> {
 
     /// Returns `None` if the path does not fit its model.
     pub(crate) fn plain(&self, run: &PlainRun) -> Option<String> {
-        let sheet = Serde(run.subject.timeline(&run.path)?.sheet("", None, &|_| false));
-        let command = format!("{}{}", scenario::command(run.subject.as_ref()), run.path);
+        let sheet = Serde(run.instance.timeline(&run.path)?.sheet("", None, &|_| false));
+        let command = format!("{}{}", scenario::command(run.instance.as_ref()), run.path);
         Some(self.render("scenario.html", context! { entry => Serde(run), sheet, command }))
     }
 
     pub(crate) fn counterexample(&self, entry: &Counterexample) -> Result<String, RenderError> {
         let shown = entry.shown(self.1)?;
         let shortest = if entry.has_story() { entry.shortest()? } else { shown.clone() };
-        let Violation { subject, path, property } = shown;
+        let Violation { instance, path, property } = shown;
         let unfit = || RenderError::Trace(format!("the path of {} no longer fits the model", entry.name));
-        let timeline = subject.timeline(&path).ok_or_else(unfit)?;
+        let timeline = instance.timeline(&path).ok_or_else(unfit)?;
         let verdict = timeline.verdict(property).ok_or_else(unfit)?;
-        let told = Told { subject: subject.as_ref(), path: &path, property, timeline: &timeline };
-        let stored = || Diagnoser::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
+        let told = Told { instance: instance.as_ref(), path: &path, property, timeline: &timeline };
+        let stored = || Diagnoser::quick(self.1).diagnose_path(instance.as_ref(), &path, property);
         let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
         let mut mistake = mistake_in(self.1, told, cause.as_ref());
         let (mut heading, mut sides) = (mistake.heading(), Sides { own: "without the fix", other: "with the fix" });
         if let Some((other, words)) = &entry.compared {
-            let (script, lead) = (subject.script(&path), words.other.replacen('w', "W", 1));
+            let (script, lead) = (instance.script(&path), words.other.replacen('w', "W", 1));
             let (repeated, outcome) = (other.repeated(&script), Some((Arc::clone(other), other.flags_after(&script))));
             mistake.step = timeline.fork(&repeated, property).ok_or_else(unfit)?;
             (mistake.why, mistake.instead) =
@@ -170,8 +170,8 @@ impl<'a> Pages<'a> {
             context! { is_fixed => true, harms, sheet => Serde(sheet) }
         }));
         let fixed = fix.map(|fix| {
-            let standing = |(subject, flags): &(Arc<dyn Subject>, _)| {
-                Unviolated::new(subject.as_ref(), *flags, false).standing(property)
+            let standing = |(instance, flags): &(Arc<dyn ModelInstance>, _)| {
+                Unviolated::new(instance.as_ref(), *flags, false).standing(property)
             };
             let unchecked = match fix.outcome.as_ref().map(standing) {
                 Some(Standing::Conditional(when) | Standing::NotChecked(when)) => Some(when),
@@ -190,14 +190,14 @@ impl<'a> Pages<'a> {
             entry => Serde(entry),
             finding, runs, fixed, yaml, no_trace,
             sides => Serde(sides),
-            configuration => subject.name(),
-            property => subject.property_name(property),
+            configuration => instance.name(),
+            property => instance.property_name(property),
             property_id => property,
             has_story => entry.has_story(),
             mistake => context! { step => mistake.step, heading, why => mistake.why, instead => mistake.instead },
             run_or_read => entry.kafka_bug.map(run_or_read),
             stories => entry.kafka_bug.map(stories_of).unwrap_or_default(),
-            results => entry.is_chosen().then(|| scenario::results(subject.as_ref(), &path)),
+            results => entry.is_chosen().then(|| scenario::results(instance.as_ref(), &path)),
             untraced => why_untraced(&entry.name),
             harm => context! { step => verdict.since, statement => verdict.statement, text => timeline.explain(verdict.since, verdict) },
         };
@@ -208,7 +208,7 @@ impl<'a> Pages<'a> {
     /// that of the counterexample.
     fn left(&self, told: Told<'_>, fix: &Fix, sides: Sides, names_causes: bool) -> Vec<Value> {
         let cause_of = |id: &str| {
-            let name = fix.outcome.as_ref().map_or(told.subject.name(), |(subject, _)| subject.name());
+            let name = fix.outcome.as_ref().map_or(told.instance.name(), |(instance, _)| instance.name());
             let mut question = Question::parse(name).ok()?;
             if fix.outcome.is_none() {
                 let base = Name { variant: "fixed", mutant: None, ..Name::of(&question.base) }.to_string();
@@ -217,8 +217,8 @@ impl<'a> Pages<'a> {
             let diagnoser = Diagnoser::quick(self.1);
             Some(diagnoser.diagnose(&diagnoser.case(
                 question,
-                told.subject.find_property(id).ok()?,
-                &told.subject.script(told.path),
+                told.instance.find_property(id).ok()?,
+                &told.instance.script(told.path),
             )?))
         };
         let mut all: Vec<_> =

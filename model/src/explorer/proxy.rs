@@ -11,7 +11,7 @@ use std::sync::Arc;
 use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::timeline::Timeline;
-use fencepost_core::registry::{Property, Subject};
+use fencepost_core::registry::{ModelInstance, Property};
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
 
@@ -23,7 +23,7 @@ use crate::render::steps::first_violations;
 
 /// A configuration, opened at a path.
 pub(crate) struct View {
-    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) instance: Arc<dyn ModelInstance>,
     pub(crate) path: Indices,
     /// The id of the property that the pictures explain.
     pub(crate) property: Option<String>,
@@ -63,19 +63,19 @@ const EDITS: [(&str, &str, &str); 15] = [
 
 impl View {
     pub(super) fn heading(&self) -> String {
-        self.title.iter().map(String::as_str).chain([self.subject.name()]).collect::<Vec<_>>().join(": ")
+        self.title.iter().map(String::as_str).chain([self.instance.name()]).collect::<Vec<_>>().join(": ")
     }
 
     /// Edits one of Stateright's files. Its route is given without the leading slash.
     pub(super) fn file(&self, route: &str, body: String) -> String {
         let edits = EDITS.iter().filter(|(file, ..)| *file == route);
         let body = edits.fold(body, |body, (_, from, to)| body.replace(from, to));
-        body.replace("{command}", &HtmlEscape(&scenario::command(self.subject.as_ref())).to_string())
+        body.replace("{command}", &HtmlEscape(&scenario::command(self.instance.as_ref())).to_string())
     }
 
     /// Corrects Stateright's list of the states that follow a path. The initial state follows the empty one.
     pub(super) fn states(&self, parent: &Indices, mut states: Vec<Value>) -> Value {
-        let choices = scenario::next_actions(self.subject.as_ref(), parent).unwrap_or_default();
+        let choices = scenario::next_actions(self.instance.as_ref(), parent).unwrap_or_default();
         for (index, state) in states.iter_mut().enumerate() {
             if let Some((_, words)) = choices.get(index) {
                 state["action"] = words.as_str().into();
@@ -87,15 +87,15 @@ impl View {
 
     /// Lists the known counterexamples, the most harmful first. The other properties follow once a search has decided them.
     pub(super) fn status(&self, found: &Found) -> Value {
-        let opened = self.subject.timeline(&self.path).as_ref().map(first_violations).unwrap_or_default();
+        let opened = self.instance.timeline(&self.path).as_ref().map(first_violations).unwrap_or_default();
         let (mut violated, mut others) = (Vec::new(), Vec::new());
-        for (index, property) in self.subject.properties().iter().enumerate() {
+        for (index, property) in self.instance.properties().iter().enumerate() {
             let own = opened.get(property.id).map(|step| Indices(self.path.0[..=*step].to_vec()));
             let searched = found.violations.get(&index).map(|(path, is_shortest)| {
                 (path.clone(), if *is_shortest { "the shortest" } else { "from a random walk" })
             });
             let paths = searched.into_iter().chain(own.map(|path| (path, "on the opened path")));
-            let title = self.subject.property_title(property.id);
+            let title = self.instance.property_title(property.id);
             if let Some((path, source)) = paths.min_by_key(|(path, _)| path.steps()) {
                 let words = format!("\u{26a0}\u{fe0f} Counterexample found at step {} ({source})", path.steps());
                 violated.push((property.id, json!(["Always", title, path.to_string(), words])));
@@ -103,7 +103,7 @@ impl View {
                 others.extend(found.standing(property.id).map(|doubt| unviolated(&title, doubt)));
             }
         }
-        violated.sort_by_key(|(id, _)| harm_rank(self.subject.model(), id));
+        violated.sort_by_key(|(id, _)| harm_rank(self.instance.model(), id));
         json!({
             "model": self.heading(),
             "done": found.is_complete(),
@@ -120,18 +120,18 @@ impl View {
     /// property's counterexample path equals that state's path.
     fn state(&self, path: &Indices, state: &mut Value) {
         // The harm of some violations, such as a late commit that arrives, makes the property true again.
-        let timeline = self.subject.timeline(path).map(Timeline::with_lasting_violations);
+        let timeline = self.instance.timeline(path).map(Timeline::with_lasting_violations);
         let violations = timeline.iter().flat_map(|timeline| &timeline.frames[timeline.steps()].violations);
-        let mut violated = self.subject.violated(path).unwrap_or_default();
+        let mut violated = self.instance.violated(path).unwrap_or_default();
         violated.extend(
-            violations.filter_map(|one| self.subject.properties().into_iter().find(|known| known.id == one.id)),
+            violations.filter_map(|one| self.instance.properties().into_iter().find(|known| known.id == one.id)),
         );
-        let mut properties = self.subject.properties();
+        let mut properties = self.instance.properties();
         properties.sort_by_key(|property| !violated.contains(property));
-        let flags = PropertyFlags { failed: 0, ..self.subject.flags_after(&self.subject.script(path)) };
-        let rest = Unviolated::new(self.subject.as_ref(), flags, false);
+        let flags = PropertyFlags { failed: 0, ..self.instance.flags_after(&self.instance.script(path)) };
+        let rest = Unviolated::new(self.instance.as_ref(), flags, false);
         let entry = |property: &Property| {
-            let title = self.subject.property_title(property.id);
+            let title = self.instance.property_title(property.id);
             if violated.contains(property) {
                 return json!(["Always", title, path.to_string()]);
             }

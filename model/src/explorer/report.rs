@@ -51,8 +51,8 @@ impl OwnPages {
         let Report { verdicts, fixed } = serde_json::from_str(&read_text(file, MAX_MIB)?)?;
         for verdict in fixed.into_iter().chain(verdicts).filter(|one| one.change != Some(Effect::Unchanged)) {
             let Some(path) = &verdict.path else { continue };
-            let (subject, path) = (registry.resolve(&verdict.configuration)?, path.parse()?);
-            subject.violated(&path)?;
+            let (instance, path) = (registry.resolve(&verdict.configuration)?, path.parse()?);
+            instance.violated(&path)?;
             let (lead, sides) = match verdict.change {
                 Some(Effect::Fixed) => ("Fixed: ", Some(Sides { own: "without the change", other: "with the change" })),
                 Some(Effect::Added) => ("Added: ", Some(Sides { own: "with the change", other: "without the change" })),
@@ -61,21 +61,21 @@ impl OwnPages {
             };
             if verdict.stall.is_some() {
                 let result = vec!["After these steps, a fair run never finishes its work.".to_owned()];
-                let run = PlainRun::new(&subject, path, Some(format!("{lead}Endless work")), Vec::new(), result);
+                let run = PlainRun::new(&instance, path, Some(format!("{lead}Endless work")), Vec::new(), result);
                 self.add_plain(Some(file), run);
                 continue;
             }
-            let id = subject.properties()[subject.find_property(&verdict.property)?].id;
-            if subject.timeline(&path).is_none_or(|timeline| timeline.verdict(id).is_none()) {
+            let id = instance.properties()[instance.find_property(&verdict.property)?].id;
+            if instance.timeline(&path).is_none_or(|timeline| timeline.verdict(id).is_none()) {
                 return Err(
-                    format!("its path no longer violates {id} in {}; write the report again", subject.name()).into()
+                    format!("its path no longer violates {id} in {}; write the report again", instance.name()).into()
                 );
             }
-            let cause = has_time().then(|| Diagnoser::quick(registry).diagnose_path(subject.as_ref(), &path, id));
-            let mut page = Counterexample::of_steps(&subject, &path, id, None, cause.flatten());
+            let cause = has_time().then(|| Diagnoser::quick(registry).diagnose_path(instance.as_ref(), &path, id));
+            let mut page = Counterexample::of_steps(&instance, &path, id, None, cause.flatten());
             if let Some((other, sides)) = verdict.other_configuration.zip(sides) {
-                if Name::of(&other).protocol != Name::of(subject.name()).protocol {
-                    return Err(format!("{other} has another model than {}", subject.name()).into());
+                if Name::of(&other).protocol != Name::of(instance.name()).protocol {
+                    return Err(format!("{other} has another model than {}", instance.name()).into());
                 }
                 page.compared = Some((registry.resolve(&other)?, sides));
             }

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::{Limits, Progress, StopReason};
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 use indicatif::HumanCount;
 use serde::{Deserialize, Serialize};
 
@@ -65,7 +65,7 @@ impl Watcher for Sender {
         send(&Event::Progress(progress));
     }
     fn violation(&self, item: &Item, property: usize, path: &Indices) {
-        send_violation(property, path, item.subject.walks().is_none());
+        send_violation(property, path, item.instance.walks().is_none());
     }
     fn sampled_violation(&self, _: &Item, property: usize, path: &Indices) {
         send_violation(property, path, false);
@@ -75,24 +75,24 @@ impl Watcher for Sender {
 }
 
 /// The child's side.
-pub(crate) fn run(subject: Arc<dyn Subject>, limits: Limits, threads: usize) {
+pub(crate) fn run(instance: Arc<dyn ModelInstance>, limits: Limits, threads: usize) {
     exit_with_input();
-    let weight = Matrix::embedded(subject.model()).row(subject.name()).map_or(u64::MAX, |row| row.unique);
-    let items = [Item { protocol: subject.model(), subject, row: None, weight }];
+    let weight = Matrix::embedded(instance.model()).row(instance.name()).map_or(u64::MAX, |row| row.unique);
+    let items = [Item { protocol: instance.model(), instance, row: None, weight }];
     let matrix = PathBuf::new();
     let options = Options { all: false, threads, bless: false, matrix, limits, spread: None };
-    let (subject, results) = (items[0].subject.as_ref(), execute(&items, &options, false, &Sender).remove(0));
+    let (instance, results) = (items[0].instance.as_ref(), execute(&items, &options, false, &Sender).remove(0));
     let counted = results.counted.as_ref().expect("every configuration is counted");
     send(&Event::Progress(counted.progress));
     for (property, found) in &results.shortest {
         if let Some(path) = &found.path {
-            send_violation(*property, path, found.cut.is_none() && subject.walks().is_none());
+            send_violation(*property, path, found.cut.is_none() && instance.walks().is_none());
         }
     }
     if let Some(cut) = results.cut() {
         return send(&Event::End(End::Cut(cut)));
     }
-    let rest = Unviolated::of(subject, counted).expect("the search was not cut short");
+    let rest = Unviolated::of(instance, counted).expect("the search was not cut short");
     let scope =
         if rest.sampled { "Random walks took only a sample of the states." } else { "Every state was checked." };
     let sentences = [vec![scope.to_owned()], rest.warnings(&|_| true)].concat().join(" ");

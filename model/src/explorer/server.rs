@@ -203,16 +203,17 @@ impl Site<'_> {
         if let Some(view) = self.views.get(slug) {
             return Ok(Some(Rc::clone(view)));
         }
-        let view = if let Some(PlainRun { subject, path, title, .. }) = self.plain.iter().find(|run| run.slug == slug) {
-            View { subject: subject.clone(), path: path.clone(), property: None, title: Some(title.clone()) }
+        let view = if let Some(PlainRun { instance, path, title, .. }) = self.plain.iter().find(|run| run.slug == slug)
+        {
+            View { instance: instance.clone(), path: path.clone(), property: None, title: Some(title.clone()) }
         } else {
             let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
                 return Ok(None);
             };
             let entry = &self.entries[at];
-            let Violation { subject, path, property } =
+            let Violation { instance, path, property } =
                 if slug == entry.slug { entry.shortest()? } else { entry.shown(self.registry)? };
-            View { subject, path, property: Some(property.to_owned()), title: Some(entry.title.clone()) }
+            View { instance, path, property: Some(property.to_owned()), title: Some(entry.title.clone()) }
         };
         Ok(Some(Rc::clone(self.views.entry(slug.to_owned()).or_insert(Rc::new(view)))))
     }
@@ -255,7 +256,7 @@ impl Site<'_> {
     }
 
     fn explore(&mut self, view: &View, method: &Method, route: &str, tag: &str) -> Result<Reply, Box<dyn Error>> {
-        let configuration = view.subject.name();
+        let configuration = view.instance.name();
         let search = self.searches.entry(configuration.to_owned()).or_default();
         if (*method == Method::Post) != matches!(route, ".runtocompletion" | ".stop") {
             return Ok(Reply::text(405, "Only .runtocompletion and .stop take POST, and they take nothing else.\n"));
@@ -293,5 +294,5 @@ fn path_in(view: &View, text: &str) -> Result<Indices, PathError> {
         return Ok(Indices::default());
     }
     let path = text.parse()?;
-    view.subject.violated(&path).map(|_| path)
+    view.instance.violated(&path).map(|_| path)
 }

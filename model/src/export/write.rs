@@ -96,9 +96,9 @@ fn export_protocol(
     }
     let recorded = Contained::read(options, entry)?.contained;
     let contained = if whole { contained(&goals, &sought.paths) } else { BTreeMap::new() };
-    for (index, ((goal, subject), path)) in goals.iter().zip(&sought.paths).enumerate() {
+    for (index, ((goal, instance), path)) in goals.iter().zip(&sought.paths).enumerate() {
         let Some(path) = path else {
-            report.faults.push(format!("{}: the goal is unreachable in {}", goal.id, subject.name()));
+            report.faults.push(format!("{}: the goal is unreachable in {}", goal.id, instance.name()));
             continue;
         };
         // Skip a trace that is a prefix of another. A filtered export does not have all paths, so it uses the stored
@@ -108,9 +108,9 @@ fn export_protocol(
             continue;
         }
         let mut documents =
-            vec![(traces::of(subject.as_ref()).trace(goal, path), Some((Arc::clone(subject), path.clone())))];
+            vec![(traces::of(instance.as_ref()).trace(goal, path), Some((Arc::clone(instance), path.clone())))];
         if goal.twin.is_some() {
-            documents.push((traces::of(subject.as_ref()).twin(goal, path), None));
+            documents.push((traces::of(instance.as_ref()).twin(goal, path), None));
         }
         for (document, from) in documents {
             match document {

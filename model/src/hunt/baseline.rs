@@ -8,7 +8,7 @@
 use std::collections::HashSet;
 
 use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::triage::name;
@@ -55,7 +55,7 @@ pub(crate) struct Compared {
     pub(crate) effect: Effect,
     pub(crate) presence: Presence,
     /// The other side within the entry's bounds, unless its settings rule those out.
-    pub(crate) other: Option<Custom>,
+    pub(crate) other: Option<ResolvedConfig>,
     /// For a fixed or added violation, the step at which the two runs part, and how they differ there.
     pub(crate) parting: Option<(usize, String)>,
 }
@@ -68,13 +68,13 @@ impl Hunt<'_> {
 
     /// This side within the bounds of a violation of `other`. Its own pins can need larger bounds, and it takes over only
     /// those settings of `other` that its own hunt would try.
-    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, Custom)> {
-        let mut bounds = Change::between(&self.general, &case.custom);
+    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, ResolvedConfig)> {
+        let mut bounds = Change::between(&self.general, &case.config);
         let is_foreign = |key: &String| other.diagnoser.pinned.contains(key) && !self.diagnoser.pinned.contains(key);
         bounds.0.retain(|pair| !is_foreign(&pair.0) || self.plan.has(pair));
-        let is_equal = |(_, own): &(Question, Custom)| Change::between(&case.custom, own).0.is_empty();
+        let is_equal = |(_, own): &(Question, ResolvedConfig)| Change::between(&case.config, own).0.is_empty();
         let equal = self.within(bounds.clone()).filter(is_equal);
-        let mut all = equal.map_or_else(|| self.bounds_of(&bounds, &case.custom), |equal| vec![equal]);
+        let mut all = equal.map_or_else(|| self.bounds_of(&bounds, &case.config), |equal| vec![equal]);
         for (question, _) in &mut all {
             question.unconditional = case.question.unconditional;
         }
@@ -91,7 +91,7 @@ impl Hunt<'_> {
     /// Shrinks a result of [`Self::beyond_baseline`], and returns it with its cause if the change adds it.
     pub(super) fn added(&self, case: &Case) -> Option<(Cause, Case, Compared)> {
         // A long walk can fail to repeat because of steps that have nothing to do with its violation.
-        let model = &case.custom.subject;
+        let model = &case.config.instance;
         let script = model.shortened(&model.script(&case.path), case.property);
         let short = self.beyond_baseline(&self.diagnoser.case(case.question.clone(), case.property, &script)?)?;
         let (cause, least) = self.diagnoser.lowered_with_cause(&short);
@@ -152,11 +152,11 @@ impl Hunt<'_> {
             Presence::NotFound(_) if if_absent == Effect::Added => Effect::Added,
             Presence::NotFound(_) | Presence::Undecided(_) => Effect::Undecided,
         };
-        let other = counterparts.into_iter().next_back().map(|(_, custom)| custom);
+        let other = counterparts.into_iter().next_back().map(|(_, config)| config);
         let lead = if if_absent == Effect::Added { "Without the change" } else { "With the change" };
         let parting = other.as_ref().filter(|_| effect == if_absent).and_then(|other| {
-            let subject = &case.custom.subject;
-            let (own, other) = (subject.timeline(&case.path)?, other.subject.repeated(&subject.script(&case.path)));
+            let instance = &case.config.instance;
+            let (own, other) = (instance.timeline(&case.path)?, other.instance.repeated(&instance.script(&case.path)));
             let step = own.fork(&other, case.property_id())?;
             Some((step, own.contrast(&other, lead, step).unwrap_or_default()))
         });
@@ -164,12 +164,18 @@ impl Hunt<'_> {
     }
 
     /// Repeats the steps here, then searches their bounds, and then looks for the cause in other bounds.
-    fn presence(&self, cause: &Cause, case: &Case, counterparts: &[(Question, Custom)], limits: &Limits) -> Presence {
+    fn presence(
+        &self,
+        cause: &Cause,
+        case: &Case,
+        counterparts: &[(Question, ResolvedConfig)],
+        limits: &Limits,
+    ) -> Presence {
         if let Some(same) = counterparts.iter().find_map(|(question, _)| self.diagnoser.moved(case, question.clone())) {
             return Presence::Same(same);
         }
         let name_with =
-            |question: &Question| Some(self.diagnoser.registry.customize(question).ok()?.subject.name().to_owned());
+            |question: &Question| Some(self.diagnoser.registry.configure(question).ok()?.instance.name().to_owned());
         let own = self.own(&case.question);
         if cause.repair().is_some_and(|fix| name_with(&repaired(&own, [&fix])) == name_with(&own)) {
             return Presence::Absent;
@@ -187,8 +193,8 @@ impl Hunt<'_> {
         if is_stopped || self.diagnoser.moved(case, own.clone()).is_some() {
             return Presence::Elsewhere { case: elsewhere, is_earlier: searched.is_ok() };
         }
-        let script = case.custom.subject.script(&case.path);
-        let mut properties = 0..case.custom.subject.properties().len();
+        let script = case.config.instance.script(&case.path);
+        let mut properties = 0..case.config.instance.properties().len();
         match searched {
             Err(doubt) => Presence::Undecided(doubt),
             Ok(_) if properties.any(|property| self.diagnoser.case(own.clone(), property, &script).is_some()) => {
@@ -230,10 +236,10 @@ impl Hunt<'_> {
         let paths = self.stored.iter().filter(|one| one.about == own || finding.is_some_and(|it| it.name == one.about));
         // Without a later fix, a finding's steps can reach only another of its harms.
         let harms = cause.finding().into_iter().flat_map(|finding| finding.properties);
-        let harms: Vec<_> = harms.filter_map(|id| self.design.subject.find_property(id).ok()).collect();
+        let harms: Vec<_> = harms.filter_map(|id| self.design.instance.find_property(id).ok()).collect();
         let mut replayed = paths.filter_map(|stored| {
             let bounds = self.own_bounds(stored);
-            let pinned = self.bounds_of(&bounds, &stored.custom).into_iter().map(|(question, _)| question);
+            let pinned = self.bounds_of(&bounds, &stored.config).into_iter().map(|(question, _)| question);
             let mut questions = pinned.chain([Question { bounds: bounds.0, ..self.question.clone() }]);
             let properties = [&[stored.property], &harms[..]].concat();
             let case = |question: &Question, property: &usize| {

@@ -4,7 +4,7 @@
 //! explorer's words, and not by their indices.
 
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;
 use serde::Deserialize;
@@ -33,10 +33,10 @@ impl Boundary {
     }
 
     /// The path in its own configuration, as far as the model offers its steps. Is `None` if it ends within `steps`.
-    pub(super) fn path(&self, custom: &Custom) -> Option<Indices> {
+    pub(super) fn path(&self, config: &ResolvedConfig) -> Option<Indices> {
         let mut path = Indices(vec![0]);
         for step in self.steps.iter().chain(&self.then) {
-            let offered = custom.subject.next_actions(&path).ok()?;
+            let offered = config.instance.next_actions(&path).ok()?;
             let Some(index) = offered.iter().position(|action| action == step) else { break };
             path.0.push(index);
         }
@@ -49,7 +49,7 @@ mod tests {
     use super::*;
     use crate::embedded::MODELS;
     use fencepost_core::registry::Registry;
-    use fencepost_core::registry::custom::Question;
+    use fencepost_core::registry::config::Question;
 
     /// A path that stops earlier or goes further has met other offsets or epochs than those that it was stored for.
     #[test]
@@ -57,11 +57,11 @@ mod tests {
         let registry = Registry::shipped();
         for boundary in MODELS.iter().flat_map(|model| Boundary::all(model.name())) {
             let Boundary { about, configuration, property, steps, .. } = &boundary;
-            let custom = registry.customize(&Question::parse(configuration).expect("a name")).expect("valid");
-            let property = custom.subject.find_property(property).expect("a property");
-            let path = boundary.path(&custom).filter(|path| path.steps() == steps.len());
+            let config = registry.configure(&Question::parse(configuration).expect("a name")).expect("valid");
+            let property = config.instance.find_property(property).expect("a property");
+            let path = boundary.path(&config).filter(|path| path.steps() == steps.len());
             let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/data/hunt/README.md"));
-            let model = &custom.subject;
+            let model = &config.instance;
             assert_eq!(model.follow(&model.script(&path), property), None, "{about}");
         }
     }

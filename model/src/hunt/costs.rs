@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use fencepost_core::engine::comparison::{Harm, Harmful, compare};
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 
 use super::plan::Change;
 use super::{Entry, Hunt};
@@ -30,13 +30,13 @@ impl Hunt<'_> {
         self.plan.compared.iter().take_while(|_| self.diagnoser.limits.stopped().is_none()).find_map(|bounds| {
             let named = Question::parse(&format!("{}/fixed/{bounds}", self.design.protocol)).ok()?;
             let (question, own) =
-                self.within(Change::between(&self.general, &self.diagnoser.registry.customize(&named).ok()?))?;
+                self.within(Change::between(&self.general, &self.diagnoser.registry.configure(&named).ok()?))?;
             // Both sides have the user's settings, because only equal bounds have the same events.
-            let other = self.diagnoser.registry.customize(&baseline.own(&question)).ok()?;
-            (other.subject.name() != own.subject.name()).then_some(())?;
-            let harmful = compare(&other.subject.graph(most)?, &own.subject.graph(most)?).err()?;
+            let other = self.diagnoser.registry.configure(&baseline.own(&question)).ok()?;
+            (other.instance.name() != own.instance.name()).then_some(())?;
+            let harmful = compare(&other.instance.graph(most)?, &own.instance.graph(most)?).err()?;
             let is_listed = matches!(harmful.harm, Harm::Violates(name) if is_added(name));
-            (!is_listed).then(|| Cost { configuration: own.subject.name().to_owned(), harmful })
+            (!is_listed).then(|| Cost { configuration: own.instance.name().to_owned(), harmful })
         })
     }
 }

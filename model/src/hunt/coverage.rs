@@ -8,7 +8,7 @@ use fencepost_core::engine::events::Observed;
 use fencepost_core::engine::fair;
 use fencepost_core::engine::flags::{PropertyFlags, ones};
 use fencepost_core::engine::keys::text;
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 use indexmap::IndexMap;
 use serde::Serialize;
 use serde_json::Value;
@@ -71,13 +71,13 @@ fn converted(bits: u64, from: usize, to: usize) -> u64 {
     bits & ((1 << from.min(to)) - 1) | bits >> from << to
 }
 
-fn observed(custom: &Custom) -> Observed {
-    custom.subject.observed().unwrap_or_default()
+fn observed(config: &ResolvedConfig) -> Observed {
+    config.instance.observed().unwrap_or_default()
 }
 
 impl Tally {
-    pub(super) fn new(design: &Custom) -> Self {
-        Self { properties: design.subject.properties().len(), ..Self::default() }
+    pub(super) fn new(design: &ResolvedConfig) -> Self {
+        Self { properties: design.instance.properties().len(), ..Self::default() }
     }
 
     pub(super) fn enable(&mut self, levels: &[usize]) {
@@ -87,42 +87,42 @@ impl Tally {
     /// Adds a stored path that still leads to its violation.
     pub(super) fn note_stored(&mut self, case: &Case) {
         self.stored.violating += 1;
-        self.note(&case.custom, PropertyFlags { failed: 1 << case.property, applied: 0 });
+        self.note(&case.config, PropertyFlags { failed: 1 << case.property, applied: 0 });
     }
 
     /// Adds a search or a sample that has just ended.
-    pub(super) fn note(&mut self, custom: &Custom, flags: PropertyFlags) {
-        let properties = custom.subject.properties();
+    pub(super) fn note(&mut self, config: &ResolvedConfig, flags: PropertyFlags) {
+        let properties = config.instance.properties();
         self.flags.failed |= converted(flags.failed, properties.len(), self.properties);
         self.flags.applied |= converted(flags.applied, properties.len(), self.properties);
         self.checked.extend(ones(flags.failed | flags.applied).filter_map(|index| Some(properties.get(index)?.id)));
-        let first = || custom.bounds.iter().map(|key| (key.name.clone(), key.value.clone())).collect();
-        self.constant.get_or_insert_with(first).retain(|key, value| custom.bound(key).as_ref() == Some(value));
-        let seen = observed(custom);
+        let first = || config.bounds.iter().map(|key| (key.name.clone(), key.value.clone())).collect();
+        self.constant.get_or_insert_with(first).retain(|key, value| config.bound(key).as_ref() == Some(value));
+        let seen = observed(config);
         if seen.faults.is_empty() {
-            let impossible = custom.subject.impossible_faults();
+            let impossible = config.instance.impossible_faults();
             self.impossible.get_or_insert_with(|| impossible.clone()).retain(|fault| impossible.contains(fault));
         }
         self.observed.merge(seen);
     }
 
     /// Adds the search for a loss after `when`. It ran without the conditions that `design` has.
-    pub(super) fn note_permitted(&mut self, searched: &Custom, design: &Custom, when: &str) {
-        let bits = (searched.subject.properties().len()..).zip(design.subject.conditions());
+    pub(super) fn note_permitted(&mut self, searched: &ResolvedConfig, design: &ResolvedConfig, when: &str) {
+        let bits = (searched.instance.properties().len()..).zip(design.instance.conditions());
         let applied = bits.filter(|(_, condition)| condition.outside == when).map(|(bit, _)| 1 << bit).sum();
         self.note(searched, PropertyFlags { failed: 0, applied });
     }
 
     /// The preconditions that no state has met yet, and the conditions that none has left.
-    pub(super) fn unmet(&self, custom: &Custom) -> u64 {
-        !converted(self.flags.applied, self.properties, custom.subject.properties().len())
+    pub(super) fn unmet(&self, config: &ResolvedConfig) -> u64 {
+        !converted(self.flags.applied, self.properties, config.instance.properties().len())
     }
 
-    pub(super) fn exhaust(&mut self, custom: &Custom, Searched { counted, time, skipped, .. }: &Searched) {
+    pub(super) fn exhaust(&mut self, config: &ResolvedConfig, Searched { counted, time, skipped, .. }: &Searched) {
         self.skipped |= skipped;
-        self.has_evidence |= idleness(custom.subject.as_ref(), counted).is_none();
-        self.exhausted.insert(custom.subject.name().to_owned(), (counted.progress.unique, *time));
-        self.in_exhausted.merge(observed(custom));
+        self.has_evidence |= idleness(config.instance.as_ref(), counted).is_none();
+        self.exhausted.insert(config.instance.name().to_owned(), (counted.progress.unique, *time));
+        self.in_exhausted.merge(observed(config));
     }
 
     pub(super) fn sample(&mut self, walks: u64) {
@@ -131,8 +131,8 @@ impl Tally {
     }
 
     /// The time that it took to exhaust this configuration, if that was done.
-    pub(super) fn time_of(&self, custom: &Custom) -> Option<Duration> {
-        self.exhausted.get(custom.subject.name()).map(|(_, time)| *time)
+    pub(super) fn time_of(&self, config: &ResolvedConfig) -> Option<Duration> {
+        self.exhausted.get(config.instance.name()).map(|(_, time)| *time)
     }
 }
 
@@ -192,9 +192,9 @@ pub(super) struct Size {
 
 impl Coverage {
     pub(super) fn new(hunt: &Hunt<'_>, ladder: &Ladder, tally: &Tally) -> Self {
-        let (plan, subject, seen) = (&hunt.plan, hunt.design.subject.as_ref(), &tally.observed);
-        let mut rest = Unviolated::new(subject, tally.flags, true).with(subject, Some(seen.clone()));
-        rest.skip(subject, tally.skipped);
+        let (plan, instance, seen) = (&hunt.plan, hunt.design.instance.as_ref(), &tally.observed);
+        let mut rest = Unviolated::new(instance, tally.flags, true).with(instance, Some(seen.clone()));
+        rest.skip(instance, tally.skipped);
         let occurred = seen.words(&|fault| seen.has(fault));
         let size = |(index, size): (usize, &Change)| {
             let mut combinations = Vec::new();
@@ -240,10 +240,10 @@ impl Coverage {
         });
         // Only some configurations have an optional property.
         let of_model = hunt.diagnoser.registry.protocols.iter().filter(|entry| entry.name == hunt.design.protocol);
-        let all = of_model.flat_map(|entry| &entry.subjects).map(|one| &**one).chain([subject]);
-        let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(subject);
+        let all = of_model.flat_map(|entry| &entry.instances).map(|one| &**one).chain([instance]);
+        let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(instance);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
-        let goals = (hunt.design.subject.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
+        let goals = (hunt.design.instance.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
         let is_pinned = |key: &str| hunt.diagnoser.pinned.iter().any(|pinned| pinned == key);
         let is_accepted = |key: &str| {
             let mut keys = hunt.design.bounds.iter().filter(|own| own.name == key);
@@ -268,7 +268,7 @@ impl Coverage {
             // A hunt that has ended at its cause was not meant to cover more.
             warnings: if hunt.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
             absent_pins: rest.absent_faults(&|key| is_pinned(key) && !is_accepted(key)),
-            gaps: scope::gaps(subject, &rest),
+            gaps: scope::gaps(instance, &rest),
             not_exercised: rest.not_exercised,
         }
     }

@@ -9,7 +9,7 @@ use std::cell::Cell;
 use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::script::Likeness;
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use crate::cause::{Case, Diagnoser};
 
@@ -28,10 +28,10 @@ const SETTLES: &str = "settles";
 ///
 /// It may raise the budgets that are not pinned: a longer retention needs more time, and a further replica more outages.
 pub(super) fn enlarged(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
-    let large = diagnoser.registry.customize(question).ok()?;
+    let large = diagnoser.registry.configure(question).ok()?;
     let is_lower =
         |(old, new): (&About, &About)| numbers(old).into_iter().zip(numbers(new)).any(|(old, new)| new < old);
-    if small.custom.bounds.iter().zip(&large.bounds).any(is_lower) {
+    if small.config.bounds.iter().zip(&large.bounds).any(is_lower) {
         return None;
     }
     varied(diagnoser, small, question)
@@ -44,9 +44,9 @@ fn numbers(key: &About) -> Vec<u8> {
 }
 
 /// Raises each key that the path uses, if it is no setting of Kafka, and the path's own violation does not depend on it.
-fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, large: &Custom) -> Question {
+fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, large: &ResolvedConfig) -> Question {
     let mut roomy = question.clone();
-    for (key, now) in small.custom.bounds.iter().zip(&large.bounds) {
+    for (key, now) in small.config.bounds.iter().zip(&large.bounds) {
         let is_free = key.value == now.value && key.kafka_name.is_none() && !diagnoser.pinned.contains(&key.name);
         if !is_free || numbers(key).iter().all(|number| *number == 0) {
             continue;
@@ -57,7 +57,7 @@ fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, 
             Question { bounds, ..question.clone() }
         };
         let is_harmless = |more: &u8| {
-            diagnoser.registry.customize(&raised(&roomy, *more)).is_ok()
+            diagnoser.registry.configure(&raised(&roomy, *more)).is_ok()
                 && diagnoser.moved(small, raised(&small.question, *more)).is_some()
         };
         if let Some(more) = MORE_ROOM.into_iter().find(is_harmless) {
@@ -69,12 +69,12 @@ fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, 
 
 fn varied(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
     let mut settled = question.clone();
-    if small.custom.bound(SETTLES).is_some() && diagnoser.pinned.iter().all(|key| key != SETTLES) {
+    if small.config.bound(SETTLES).is_some() && diagnoser.pinned.iter().all(|key| key != SETTLES) {
         settled.bounds.push((SETTLES.to_owned(), true.to_string()));
     }
-    let custom = diagnoser.registry.customize(&settled).ok()?;
-    let (model, property) = (&custom.subject, custom.subject.find_property(small.property_id()).ok()?);
-    let (script, left) = (small.custom.subject.script(&small.path), Cell::new(STEPS));
+    let config = diagnoser.registry.configure(&settled).ok()?;
+    let (model, property) = (&config.instance, config.instance.find_property(small.property_id()).ok()?);
+    let (script, left) = (small.config.instance.script(&small.path), Cell::new(STEPS));
     let mut attempts = (0..STEPS).take_while(|_| left.get() > 0 && diagnoser.limits.stopped().is_none());
     let path = attempts.find_map(|number| {
         let mut attempt = Attempt::new(number.into(), small.path.steps());

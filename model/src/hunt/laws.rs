@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 
 use super::baseline::Effect;
 use super::{Entry, Hunt, Label, Options, Outcome};
@@ -32,13 +32,13 @@ fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u
     let outcome = hunt.run(Label::of(""), &mut |_, _| {});
     // Every counterexample replays under the design that it is listed for.
     for (entries, question) in [(&outcome.entries, design), (&outcome.fixed, baseline)] {
-        let rules = registry.customize(question).expect("a design").changed_rules;
+        let rules = registry.configure(question).expect("a design").changed_rules;
         for Entry { case, .. } in entries.iter().filter(|entry| !entry.case.is_stall()) {
             let Question { bounds, unconditional, .. } = case.question.clone();
-            let own = registry.customize(&Question { bounds, unconditional, ..question.clone() }).expect("valid");
-            assert_eq!((own.subject.name(), &own.changed_rules), (case.custom.subject.name(), &rules));
-            let violated = own.subject.violated(&case.path).expect("the steps exist");
-            assert!(violated.iter().any(|property| property.id == case.property_id()), "{}", own.subject.name());
+            let own = registry.configure(&Question { bounds, unconditional, ..question.clone() }).expect("valid");
+            assert_eq!((own.instance.name(), &own.changed_rules), (case.config.instance.name(), &rules));
+            let violated = own.instance.violated(&case.path).expect("the steps exist");
+            assert!(violated.iter().any(|property| property.id == case.property_id()), "{}", own.instance.name());
         }
     }
     outcome

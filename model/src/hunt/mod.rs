@@ -52,7 +52,7 @@ use std::time::{Duration, Instant};
 use fencepost_core::engine::assertion::FailedAssertion;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
@@ -215,8 +215,8 @@ impl Outcome {
 
 /// The keys that break Kafka's assumptions, and that a hunt therefore does not raise.
 #[cfg(test)]
-pub(crate) fn keys_that_are_off(custom: &Custom) -> Vec<String> {
-    Plan::new(custom, &[], &|_| true).off.into_keys().collect()
+pub(crate) fn keys_that_are_off(config: &ResolvedConfig) -> Vec<String> {
+    Plan::new(config, &[], &|_| true).off.into_keys().collect()
 }
 
 pub(crate) struct Hunt<'a> {
@@ -225,9 +225,9 @@ pub(crate) struct Hunt<'a> {
     /// The same on the first size, with the rules as the user wrote them.
     given: Question,
     /// That question on the first size that fits it.
-    pub(crate) design: Custom,
+    pub(crate) design: ResolvedConfig,
     /// The variant in the least bounds, without the pins.
-    general: Custom,
+    general: ResolvedConfig,
     is_fixed_variant: bool,
     /// The hunt of the design without the user's changes, if it has any.
     baseline: Option<Box<Self>>,
@@ -291,26 +291,26 @@ impl<'a> Hunt<'a> {
     ) -> Result<Self, QuestionError> {
         let created = Instant::now();
         question.walks = Some(Question::EXHAUSTIVE);
-        let least = registry.customize(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
+        let least = registry.configure(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
         plan::pin(&mut question, &least);
         let pinned = question.bounds.iter().map(|(key, _)| key.clone()).collect();
         let build = |size: &Change| {
             let sized = Question { bounds: [&size.0[..], &question.bounds].concat(), ..question.clone() };
-            registry.customize(&sized).map(|custom| (sized, custom))
+            registry.configure(&sized).map(|config| (sized, config))
         };
         let plan = Plan::new(&least, &question.bounds, &|size| build(size).is_ok());
-        let (given, custom) =
+        let (given, config) =
             build(&plan.sizes[0]).or_else(|error| plan.sizes.iter().find_map(|size| build(size).ok()).ok_or(error))?;
-        let wanted = options.until.as_ref().map_or(Ok(Vec::new()), |until| triage::causes_named(until, &custom))?;
+        let wanted = options.until.as_ref().map_or(Ok(Vec::new()), |until| triage::causes_named(until, &config))?;
         // A bug's name would win over the plain rule with which the hunt repairs it.
-        question.rules.clone_from(&custom.changed_rules);
+        question.rules.clone_from(&config.changed_rules);
         // Near a memory limit, a search takes smaller caches and more work. With an effort, only `run` enforces that limit.
         let memory_bytes = options.limits.memory_bytes.filter(|_| options.effort.is_none());
         let limits = Limits { memory_bytes, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
         let work = Work {
             ladder,
-            tally: Tally::new(&custom),
+            tally: Tally::new(&config),
             spent: Duration::ZERO,
             cut: None,
             has_panicked: false,
@@ -318,19 +318,19 @@ impl<'a> Hunt<'a> {
         };
         let variant = Name::of(&question.base).variant;
         Ok(Self {
-            is_fixed_variant: Shipped::named(custom.model()).is_some_and(|one| ["fixed", one.fixed].contains(&variant)),
+            is_fixed_variant: Shipped::named(config.model()).is_some_and(|one| ["fixed", one.fixed].contains(&variant)),
             baseline: None,
             given,
-            stored: stored.unwrap_or_else(|| Stored::all(registry, custom.model()).into()),
+            stored: stored.unwrap_or_else(|| Stored::all(registry, config.model()).into()),
             general: least,
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },
-            repairs: Repair::all(&custom),
+            repairs: Repair::all(&config),
             diagnoser: Diagnoser {
                 limits: Limits { states: Diagnoser::quick(registry).limits.states, deadline: None, ..limits },
                 pinned,
                 ..Diagnoser::quick(registry)
             },
-            design: custom,
+            design: config,
             question,
             plan,
             options,
@@ -394,10 +394,10 @@ impl<'a> Hunt<'a> {
         }
         for entry in entries.iter_mut().filter(|entry| entry.is_new() && !entry.case.is_stall()) {
             let Entry { case, diagnosis, .. } = &*entry;
-            let mut steps = Counterexample::of(case.custom.subject.as_ref(), &case.path, case.property_id());
+            let mut steps = Counterexample::of(case.config.instance.as_ref(), &case.path, case.property_id());
             // The comparison explains an added violation, unless it is a known bug.
             if is_safe && (!entry.is_added() || diagnosis.known().is_some()) {
-                steps.explain(self.diagnoser.registry, case.custom.subject.as_ref(), Some(diagnosis));
+                steps.explain(self.diagnoser.registry, case.config.instance.as_ref(), Some(diagnosis));
             }
             entry.counterexample = Some(steps);
         }

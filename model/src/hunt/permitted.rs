@@ -4,7 +4,7 @@
 
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::Hunt;
 use super::plan::Permit;
@@ -32,17 +32,17 @@ impl Hunt<'_> {
             return self.sample(question, fixes, None, Vec::new(), random);
         }
         let own = Question { unconditional: true, ..question.clone() };
-        let (_, custom) = self.with_fixes(&own, &fixes);
-        let property = custom.subject.find_property(&permit.property).expect("the plan names a property");
-        let search = move |custom: &Custom| {
-            let sample = custom.subject.sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
-            self.diagnoser.case(own, property, &custom.subject.script(sample.violations.get(&property)?))
+        let (_, config) = self.with_fixes(&own, &fixes);
+        let property = config.instance.find_property(&permit.property).expect("the plan names a property");
+        let search = move |config: &ResolvedConfig| {
+            let sample = config.instance.sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
+            self.diagnoser.case(own, property, &config.instance.script(sample.violations.get(&property)?))
         };
-        Task::new(custom, self.sample_time(), search, move |_, case| {
+        Task::new(config, self.sample_time(), search, move |_, case| {
             let permitted = case.filter(|case| self.diagnoser.permitted(case).is_some());
             let entry = permitted.and_then(|case| self.examine(&case, &[], Care::Full));
             if let Some(entry) = entry.filter(|entry| entry.cause().permitted() == Some(&permit.when)) {
-                self.work().tally.note_permitted(&entry.case.custom, &self.design, &permit.when);
+                self.work().tally.note_permitted(&entry.case.config, &self.design, &permit.when);
                 self.record(entry);
             }
         })

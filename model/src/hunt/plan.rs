@@ -3,7 +3,7 @@
 use fencepost_core::engine::effort::Prices;
 use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::custom::{Custom, Question, key_and_value};
+use fencepost_core::registry::config::{Question, ResolvedConfig, key_and_value};
 use fencepost_fixtures::yaml;
 use indexmap::{IndexMap, IndexSet};
 use serde::Deserialize;
@@ -31,7 +31,7 @@ impl TryFrom<String> for Change {
 
 impl Change {
     /// The bounds of `to` that differ from those of `from`.
-    pub(super) fn between(from: &Custom, to: &Custom) -> Self {
+    pub(super) fn between(from: &ResolvedConfig, to: &ResolvedConfig) -> Self {
         let changed = to.bounds.iter().zip(&from.bounds).filter(|(new, old)| new.value != old.value);
         Self(changed.map(|(key, _)| (key.name.clone(), text(&key.value))).collect())
     }
@@ -54,11 +54,11 @@ impl Change {
 }
 
 /// Gives the question's bounds the keys' own names, also those that it has among its rules under a Kafka name.
-pub(super) fn pin(question: &mut Question, custom: &Custom) {
-    let is_bound = |(name, _): &mut (String, String)| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+pub(super) fn pin(question: &mut Question, config: &ResolvedConfig) {
+    let is_bound = |(name, _): &mut (String, String)| config.bounds.iter().any(|key| key.has_kafka_name(name));
     question.bounds.extend(question.rules.extract_if(.., is_bound));
     for (name, value) in &mut question.bounds {
-        if let Some(key) = custom.bounds.iter().find(|key| key.is_named(name)) {
+        if let Some(key) = config.bounds.iter().find(|key| key.is_named(name)) {
             (*name, *value) = (key.name.clone(), key.translated(name, value));
         }
     }
@@ -105,9 +105,9 @@ pub(super) struct Permit {
 
 impl Plan {
     /// The plan for a protocol, without the keys in `pins`. `is_valid` tells if a size is valid with those.
-    pub(super) fn new(custom: &Custom, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
+    pub(super) fn new(config: &ResolvedConfig, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
         let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
-        let mut plan = Self::stored(custom.model()).unwrap_or_else(|| Self::of_keys(&custom.bounds));
+        let mut plan = Self::stored(config.model()).unwrap_or_else(|| Self::of_keys(&config.bounds));
         for pin in pins.iter().filter(|(key, _)| plan.sized_by.contains(key)) {
             for sizes in [&mut plan.sizes, &mut plan.large] {
                 if sizes.iter().any(|size| size.0.contains(pin)) {
@@ -115,7 +115,7 @@ impl Plan {
                 }
             }
         }
-        let raised = |size: &Change| plan.raised(size, custom, pins, is_valid);
+        let raised = |size: &Change| plan.raised(size, config, pins, is_valid);
         let small = std::iter::once(&plan.smallest).chain(&plan.sizes).map(raised).collect();
         (plan.sizes, plan.large) = (small, plan.large.iter().map(raised).collect());
         for changes in [&mut plan.sizes, &mut plan.large].into_iter().chain(plan.faults.values_mut()) {
@@ -128,7 +128,7 @@ impl Plan {
         plan.faults.retain(|_, levels| !levels.is_empty());
         plan.off.retain(|key, _| !pinned.contains(key));
         // Each of these keys is off in the general bounds.
-        let is_changed = |key: &str, value: &str| custom.bound(key).is_some_and(|least| text(&least) != value);
+        let is_changed = |key: &str, value: &str| config.bound(key).is_some_and(|least| text(&least) != value);
         plan.permits.retain(|key, _| pins.iter().rfind(|pin| pin.0 == *key).is_some_and(|pin| is_changed(key, &pin.1)));
         plan
     }
@@ -138,7 +138,7 @@ impl Plan {
     pub(super) fn raised(
         &self,
         size: &Change,
-        general: &Custom,
+        general: &ResolvedConfig,
         pins: &[(String, String)],
         is_valid: &dyn Fn(&Change) -> bool,
     ) -> Change {
@@ -221,7 +221,7 @@ mod tests {
         for protocol in crate::embedded::MODELS.iter().map(Model::name) {
             let (plan, base) = (Plan::stored(protocol).expect("a plan"), format!("{protocol}/fixed/general"));
             let build = |change: Change| {
-                registry.customize(&Question { base: base.clone(), bounds: change.0, ..Question::default() })
+                registry.configure(&Question { base: base.clone(), bounds: change.0, ..Question::default() })
             };
             let (sizes, faults) =
                 (|| plan.sizes.iter().chain(&plan.large).chain([&plan.smallest]), || plan.faults.values().flatten());
@@ -233,9 +233,9 @@ mod tests {
                 );
             }
             for (key, Permit { when, property, with }) in &plan.permits {
-                let Custom { subject, bounds, .. } = build(Change::default()).expect("valid");
-                let id = subject.properties()[subject.find_property(property).expect("a property")].id;
-                assert!(subject.conditions().iter().any(|one| one.outside == when && one.properties.contains(&id)));
+                let ResolvedConfig { instance, bounds, .. } = build(Change::default()).expect("valid");
+                let id = instance.properties()[instance.find_property(property).expect("a property")].id;
+                assert!(instance.conditions().iter().any(|one| one.outside == when && one.properties.contains(&id)));
                 assert!(bounds.iter().any(|known| known.name == *key), "{key}");
                 assert!(with.iter().all(|faults| sizes().any(|size| build(size.clone().with(faults)).is_ok())));
             }
@@ -264,7 +264,7 @@ mod tests {
         ] {
             let pins = Change::try_from(pins.to_owned()).expect("a change").0;
             let base = format!("{protocol}/fixed/general");
-            let build = |bounds| registry.customize(&Question { base: base.clone(), bounds, ..Question::default() });
+            let build = |bounds| registry.configure(&Question { base: base.clone(), bounds, ..Question::default() });
             let is_valid = |size: &Change| build([&size.0[..], &pins].concat()).is_ok();
             let plan = Plan::new(&build(Vec::new()).expect("valid"), &pins, &is_valid);
             assert_eq!(plan.sizes[0].text(), expected, "{protocol} with {pins:?}");

@@ -117,7 +117,7 @@ pub(crate) fn news(entry: &Entry) -> String {
 
 /// An entry for the reports of a hunt that has not ended: its title, and its part of `verdicts`.
 pub(crate) fn found(entry: &Entry) -> (String, Value) {
-    (format!("found: {}, in {}", title(entry), entry.case.custom.subject.name()), verdict(entry, true))
+    (format!("found: {}, in {}", title(entry), entry.case.config.instance.name()), verdict(entry, true))
 }
 
 fn heading(Label { name, design, .. }: &Label) -> String {
@@ -198,7 +198,7 @@ fn details(outcome: &Outcome, entry: &Entry) -> String {
     let case = &entry.case;
     let steps = match stall(case) {
         Some(stall) => {
-            numbered(&case.custom.subject.narrate(&case.path).expect("the hunt found this path"))
+            numbered(&case.config.instance.narrate(&case.path).expect("the hunt found this path"))
                 + &endless_steps(&stall)
         }
         None => entry.counterexample.iter().map(crate::check::counterexample::Counterexample::text).collect(),
@@ -237,23 +237,23 @@ fn comparison(outcome: &Outcome, entry: &Entry) -> String {
 
 /// The command that shows the case's own steps.
 fn command(case: &Case) -> String {
-    let subject = &case.custom.subject;
+    let instance = &case.config.instance;
     let path = if case.shortest && !case.is_stall() { String::new() } else { format!(" --path {}", case.path) };
-    let property = (!case.is_stall()).then(|| format!(" --violates {}", subject.property_name(case.property_id())));
-    format!("{} show {}{}{path}", program(), subject.name(), property.unwrap_or_default())
+    let property = (!case.is_stall()).then(|| format!(" --violates {}", instance.property_name(case.property_id())));
+    format!("{} show {}{}{path}", program(), instance.name(), property.unwrap_or_default())
 }
 
 fn description(entry: &Entry) -> String {
     let Entry { case, properties, counterexample, .. } = entry;
-    let (cause, subject, id, steps) = (entry.cause(), &case.custom.subject, case.property_id(), case.path.steps());
+    let (cause, instance, id, steps) = (entry.cause(), &case.config.instance, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let mut sentences = vec![match stall(case) {
         Some(Stall { goal, rounds, .. }) => format!(
             "The faults stop after {steps} steps, but {rounds} rounds of a fair schedule miss the goal that {goal}."
         ),
-        None => format!("{} fails in {}{length}.", subject.property_title(id), counted(steps)),
+        None => format!("{} fails in {}{length}.", instance.property_title(id), counted(steps)),
     }];
-    let timeline = subject.timeline(&case.path).filter(|_| counterexample.is_none() && cause.limit().is_none());
+    let timeline = instance.timeline(&case.path).filter(|_| counterexample.is_none() && cause.limit().is_none());
     sentences
         .extend(timeline.and_then(|timeline| Some(timeline.violation(steps, Some(id))?.harm.as_ref()?.text.clone())));
     sentences.extend(match cause {
@@ -264,7 +264,7 @@ fn description(entry: &Entry) -> String {
             .repair()
             .map(|fix| fix.harm().map_or_else(|| format!("It disappears {fix}."), |_| "No safe fix is known.".into())),
     });
-    let rejected = rejected_in(&case.custom).pop().filter(|_| entry.is_added() && entry.diagnosis.known().is_none());
+    let rejected = rejected_in(&case.config).pop().filter(|_| entry.is_added() && entry.diagnosis.known().is_none());
     sentences.extend(rejected.map(|(_, flaw)| format!("A KIP rejected this design. {flaw}")));
     let boundary = "The fixed variant is meant to pass these steps, which test a fix's boundary.";
     sentences.extend(entry.is_at_boundary.then(|| boundary.to_owned()));
@@ -279,7 +279,7 @@ fn description(entry: &Entry) -> String {
 }
 
 fn stall(case: &Case) -> Option<Stall> {
-    case.is_stall().then(|| case.custom.subject.stall(&case.path))?
+    case.is_stall().then(|| case.config.instance.stall(&case.path))?
 }
 
 fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
@@ -431,24 +431,24 @@ pub(crate) fn markdown(outcomes: &[Outcome]) -> String {
 
 /// An entry, with the keys that a violation has in the report of `check`.
 fn verdict(entry: &Entry, fails: bool) -> Value {
-    let Case { custom, path, shortest, .. } = &entry.case;
-    let (subject, id) = (&custom.subject, entry.case.property_id());
+    let Case { config, path, shortest, .. } = &entry.case;
+    let (instance, id) = (&config.instance, entry.case.property_id());
     let mut json = json!({
-        "configuration": subject.name(),
+        "configuration": instance.name(),
         "property": id,
-        "name": subject.property_name(id),
+        "name": instance.property_name(id),
         "statement": entry.case.statement(),
         "expected": Answer::Holds,
         "found": Answer::FailsIn(path.steps() as u64),
         "as_expected": !fails,
         "path": path.to_string(),
-        "steps": subject.narrate(path).expect("the hunt found this path"),
+        "steps": instance.narrate(path).expect("the hunt found this path"),
         "shortest": shortest,
         "stall": stall(&entry.case),
         "properties": entry.properties,
         "command": command(&entry.case),
         "change": entry.effect(),
-        "other_configuration": entry.compared.as_ref().and_then(|one| Some(one.other.as_ref()?.subject.name())),
+        "other_configuration": entry.compared.as_ref().and_then(|one| Some(one.other.as_ref()?.instance.name())),
         "parts_at": entry.compared.as_ref().and_then(|one| Some(one.parting.as_ref()?.0)),
         "reached_earlier": entry.compared.as_ref().is_some_and(|one| matches!(one.presence, Presence::Elsewhere { is_earlier: true, .. })),
         "new": entry.is_new() && entry.effect() != Some(Effect::Fixed),
@@ -471,7 +471,7 @@ mod tests {
     use crate::embedded::{Model, records};
     use fencepost_core::engine::fair;
     use fencepost_core::registry::Registry;
-    use fencepost_core::registry::custom::Question;
+    use fencepost_core::registry::config::Question;
 
     /// The endless truncation of KAFKA-15608.
     #[test]
@@ -481,7 +481,7 @@ mod tests {
         let stored = paths.iter().find(|path| path.about.starts_with("limit-a-move")).expect("a stored path");
         let question = Question::parse(&stored.configuration).expect("a name");
         let script =
-            registry.customize(&question).expect("valid").subject.script(&stored.path.parse().expect("a path"));
+            registry.configure(&question).expect("valid").instance.script(&stored.path.parse().expect("a path"));
         let case = diagnoser.case(question, fair::PROPERTY, &script).expect("a stall");
         assert!(!diagnoser.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
         let entry = Entry::new(Cause::Unknown, case);
@@ -496,8 +496,8 @@ mod tests {
     fn the_command_of_a_cause_has_its_path_unless_that_is_the_shortest() {
         let (registry, name) = (Registry::shipped(), "tiering/kafka-4.4/expiry");
         let (diagnoser, question) = (Diagnoser::quick(&registry), Question::parse(name).expect("a name"));
-        let subject = registry.resolve(name).expect("a configuration");
-        let case = diagnoser.searched(question, subject.find_property("T5").expect("a property"), &diagnoser.limits);
+        let instance = registry.resolve(name).expect("a configuration");
+        let case = diagnoser.searched(question, instance.find_property("T5").expect("a property"), &diagnoser.limits);
         let mut case = case.expect("a violation");
         for shortest in [true, false] {
             case.shortest = shortest;

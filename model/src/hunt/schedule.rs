@@ -14,7 +14,7 @@ use fencepost_core::engine::assertion::FailedAssertion;
 use fencepost_core::engine::effort;
 use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::searches::{Handler, Task};
@@ -115,11 +115,11 @@ impl Hunt<'_> {
     }
 
     /// The user's design within these bounds. The pins replace their values. `None` if the result is invalid.
-    pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, Custom)> {
+    pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, ResolvedConfig)> {
         bounds.retain(|(key, _)| !self.diagnoser.pinned.contains(key));
         let question = Question { bounds: [bounds, self.question.bounds.clone()].concat(), ..self.question.clone() };
-        let custom = self.diagnoser.registry.customize(&question).ok()?;
-        Some((question, custom))
+        let config = self.diagnoser.registry.configure(&question).ok()?;
+        Some((question, config))
     }
 }
 
@@ -238,13 +238,13 @@ impl<'h> Schedule<'h> {
         let near = entry.as_ref().filter(|entry| entry.case.shortest).map(Entry::bounds);
         let (size, levels) = hunt.plan.draw(&mut random, near);
         let kind = if entry.is_some() { Kind::FollowingUp } else { Kind::Sampling };
-        let task = hunt.within(hunt.plan.combine(size, &levels)).map(|(question, custom)| {
+        let task = hunt.within(hunt.plan.combine(size, &levels)).map(|(question, config)| {
             if let Some(entry) = entry {
                 return hunt.follow_up(&entry, &question, levels, random);
             }
             // Some walks keep a cause, to find another one with the same fix.
             let keeps = random.choose(2) == Some(0);
-            let fixes = hunt.fixes(&|found, repair| keeps && found.hides_cause(repair, &custom));
+            let fixes = hunt.fixes(&|found, repair| keeps && found.hides_cause(repair, &config));
             hunt.sample(&question, fixes, None, levels, random)
         });
         drawn(kind, task)

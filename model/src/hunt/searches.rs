@@ -17,7 +17,7 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Counted;
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::ladder::Rung;
 use super::{Entry, Hunt};
@@ -44,15 +44,15 @@ pub(super) struct Task<'h> {
 
 impl<'h> Task<'h> {
     pub(super) fn new<R: Send + 'h>(
-        custom: Custom,
+        config: ResolvedConfig,
         reserved: Duration,
-        search: impl FnOnce(&Custom) -> R + Send + 'h,
-        handle: impl FnOnce(&Custom, R) + Send + 'h,
+        search: impl FnOnce(&ResolvedConfig) -> R + Send + 'h,
+        handle: impl FnOnce(&ResolvedConfig, R) + Send + 'h,
     ) -> Self {
-        let configuration = custom.subject.name().to_owned();
+        let configuration = config.instance.name().to_owned();
         let search = move || -> Handler<'h> {
-            let result = search(&custom);
-            Box::new(move || handle(&custom, result))
+            let result = search(&config);
+            Box::new(move || handle(&config, result))
         };
         Self { configuration, reserved, search: Box::new(search) }
     }
@@ -70,15 +70,15 @@ pub(super) struct Searched {
 
 impl Hunt<'_> {
     /// The question after these repairs, and its configuration.
-    pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, Custom) {
+    pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, ResolvedConfig) {
         let question = repaired(question, fixes);
-        let custom = self.diagnoser.registry.customize(&question).expect("a repair keeps the bounds valid");
-        (question, custom)
+        let config = self.diagnoser.registry.configure(&question).expect("a repair keeps the bounds valid");
+        (question, config)
     }
 
     /// Searches for at most `time`, or until one of the `wanted` properties is violated.
-    pub(super) fn survey(&self, custom: &Custom, wanted: u64, time: Duration) -> Searched {
-        let space = custom.subject.state_space().expect("a hunt's questions take no walks");
+    pub(super) fn survey(&self, config: &ResolvedConfig, wanted: u64, time: Duration) -> Searched {
+        let space = config.instance.state_space().expect("a hunt's questions take no walks");
         let enough = |survey: &SearchResult| survey.counted().failed & wanted != 0;
         let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
         let request = Request { strategy, enough: &enough, lean: true, ..Request::new(&self.limits, &Silent) };
@@ -92,33 +92,33 @@ impl Hunt<'_> {
     /// Enters a search's coverage and violations. Returns true if a known fix that the search lacked removes one of those.
     pub(super) fn enter(
         &self,
-        (question, custom): (&Question, &Custom),
+        (question, config): (&Question, &ResolvedConfig),
         searched: &Searched,
         fixes: &[Repair],
     ) -> bool {
         let Counted { failed, applied, cut, .. } = searched.counted;
-        self.work().tally.note(custom, PropertyFlags { failed, applied });
+        self.work().tally.note(config, PropertyFlags { failed, applied });
         match cut {
             Some(StopReason::Panicked) => {
-                self.panicked(custom.subject.name(), custom.subject.failed_assertion(&self.limits));
+                self.panicked(config.instance.name(), config.instance.failed_assertion(&self.limits));
             }
             Some(StopReason::Memory) => self.out_of_memory(),
             _ => {}
         }
-        self.triage_all(question, custom, searched.paths.clone(), fixes)
+        self.triage_all(question, config, searched.paths.clone(), fixes)
     }
 
     /// Prepares the exhaustive search of one size with one set of faults, for at most the time `most`. Returns `None` if
     /// those bounds are invalid, or were exhausted before.
     pub(super) fn exhaust(&self, rung: Rung, most: Duration) -> Option<Task<'_>> {
         let (size, levels) = &rung.point;
-        let Some((question, custom)) = self.within(self.plan.combine(self.plan.sizes[*size].clone(), levels)) else {
+        let Some((question, config)) = self.within(self.plan.combine(self.plan.sizes[*size].clone(), levels)) else {
             self.work().ladder.skip(&rung);
             return None;
         };
-        let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, &custom));
-        let (question, custom) = self.with_fixes(&question, &fixes);
-        let earlier_time = self.work().tally.time_of(&custom);
+        let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, &config));
+        let (question, config) = self.with_fixes(&question, &fixes);
+        let earlier_time = self.work().tally.time_of(&config);
         if let Some(time) = earlier_time {
             self.work().ladder.finish(&rung, time);
             return None;
@@ -126,8 +126,8 @@ impl Hunt<'_> {
         // The first search stops at a violation, because the fix of its cause changes the states anyway.
         let stops_at = if rung.all_fixes { 0 } else { !self.unrepairable() };
         let (fixes_before, time) = (self.known_fixes(), rung.time().min(most));
-        let handle = move |custom: &Custom, searched: Searched| {
-            let lacked_a_fix = self.enter((&question, custom), &searched, &fixes);
+        let handle = move |config: &ResolvedConfig, searched: Searched| {
+            let lacked_a_fix = self.enter((&question, config), &searched, &fixes);
             let has_new_fix = self.known_fixes() != fixes_before;
             let mut work = self.work();
             work.ladder.charge(&rung, searched.time);
@@ -139,11 +139,11 @@ impl Hunt<'_> {
                 // It ran out of time, and returns later with more.
                 work.ladder.add(Rung { estimate: time.max(rung.estimate), late: true, ..rung });
             } else {
-                work.tally.exhaust(custom, &searched);
+                work.tally.exhaust(config, &searched);
                 work.ladder.finish(&rung, searched.time);
             }
         };
-        Some(Task::new(custom, time, move |custom| self.survey(custom, stops_at, time), handle))
+        Some(Task::new(config, time, move |config| self.survey(config, stops_at, time), handle))
     }
 
     /// The number of fixes that a search can apply.
@@ -166,21 +166,22 @@ impl Hunt<'_> {
         levels: Vec<usize>,
         mut random: Random,
     ) -> Task<'_> {
-        let (question, custom) = self.with_fixes(question, &fixes);
+        let (question, config) = self.with_fixes(question, &fixes);
         let start = from
             .and_then(|case| self.diagnoser.moved(case, question.clone()))
             .map_or(Indices(vec![0]), |case| case.path);
-        let unmet = self.work().tally.unmet(&custom);
-        let search =
-            move |custom: &Custom| custom.subject.sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits);
-        Task::new(custom, self.sample_time(), search, move |custom, sample| {
+        let unmet = self.work().tally.unmet(&config);
+        let search = move |config: &ResolvedConfig| {
+            config.instance.sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits)
+        };
+        Task::new(config, self.sample_time(), search, move |config, sample| {
             let failed = sample.violations.keys().map(|property| 1 << property).sum();
             let mut work = self.work();
-            work.tally.note(custom, PropertyFlags { failed, applied: sample.applied });
+            work.tally.note(config, PropertyFlags { failed, applied: sample.applied });
             work.tally.enable(&levels);
             work.tally.sample(sample.walks);
             drop(work);
-            self.triage_all(&question, custom, sample.violations.into_iter().collect(), &fixes);
+            self.triage_all(&question, config, sample.violations.into_iter().collect(), &fixes);
         })
     }
 
@@ -197,11 +198,11 @@ impl Hunt<'_> {
             Some(property) if random.choose(FOLLOW_UPS_PER_SEARCH) == Some(0) => property,
             _ => return self.sample(question, fixes, Some(&entry.case), levels, random),
         };
-        let (question, custom) = self.with_fixes(question, &fixes);
-        let search = move |_: &Custom| {
+        let (question, config) = self.with_fixes(question, &fixes);
+        let search = move |_: &ResolvedConfig| {
             effort::within(FOLLOW_UP_TIME, || self.diagnoser.searched(question, property, &self.limits))
         };
-        Task::new(custom, FOLLOW_UP_TIME, search, move |_, case| {
+        Task::new(config, FOLLOW_UP_TIME, search, move |_, case| {
             if let Some(case) = case {
                 self.triage(&case, &fixes);
             }
@@ -213,14 +214,14 @@ impl Hunt<'_> {
     fn triage_all(
         &self,
         question: &Question,
-        custom: &Custom,
+        config: &ResolvedConfig,
         mut paths: Vec<(usize, Indices)>,
         fixes: &[Repair],
     ) -> bool {
-        let properties = custom.subject.properties();
-        paths.sort_by_key(|(property, _)| harm_rank(custom.model(), properties[*property].id));
+        let properties = config.instance.properties();
+        paths.sort_by_key(|(property, _)| harm_rank(config.model(), properties[*property].id));
         let mut cases = paths.iter().filter_map(|(property, path)| {
-            self.diagnoser.case(question.clone(), *property, &custom.subject.script(path))
+            self.diagnoser.case(question.clone(), *property, &config.instance.script(path))
         });
         cases.any(|case| self.triage(&case, fixes))
     }

@@ -8,7 +8,7 @@ use fencepost_core::engine::keys::text;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::script::Script;
 use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::history::{Bug, history};
@@ -35,7 +35,7 @@ const OUTSIDE: &str = "outside";
 const DOWN: &str = "down";
 
 /// The bounds with which the brokers or members that `large` has beyond `small` start idle, so that no step waits for them.
-fn idle(small: &Custom, large: &Custom) -> Option<Change> {
+fn idle(small: &ResolvedConfig, large: &ResolvedConfig) -> Option<Change> {
     let counts = |key: &str| small.bound(key)?.as_u64().zip(large.bound(key)?.as_u64()).filter(|(old, new)| old < new);
     let (key, value) = if let Some(down) = small.bound(DOWN) {
         let (old, new) = counts("replicas")?;
@@ -55,7 +55,7 @@ pub(super) struct Stored {
     /// The question that it was found in.
     origin: Question,
     /// The configuration of that question.
-    pub(super) custom: Custom,
+    pub(super) config: ResolvedConfig,
     /// The keys in which it differs from the general bounds.
     bounds: Change,
     pub(super) property: usize,
@@ -69,23 +69,24 @@ impl Stored {
     pub(super) fn all(registry: &Registry, protocol: &str) -> Vec<Self> {
         let Some(model) = Model::named(protocol) else { return Vec::new() };
         let build = |name: &str| {
-            Question::parse(name).and_then(|question| registry.customize(&question)).expect("a built-in name is valid")
+            Question::parse(name).and_then(|question| registry.configure(&question)).expect("a built-in name is valid")
         };
         let general = build(&format!("{protocol}/fixed/{GENERAL}"));
-        let load = |about: &str, configuration: &str, property: &str, path: &dyn Fn(&Custom) -> Option<Indices>| {
-            let custom = build(configuration);
-            // A mistake can break an invariant in the path's own design, which need not be the hunted one.
-            let script = catch_unwind(AssertUnwindSafe(|| custom.subject.stored_script(&path(&custom)?).ok()));
-            Self {
-                about: about.to_owned(),
-                origin: Question::parse(configuration).expect("a built-in name is valid"),
-                bounds: Change::between(&general, &custom),
-                property: custom.subject.find_property(property).expect("a stored path names its property"),
-                script: script.ok().flatten(),
-                is_boundary: false,
-                custom,
-            }
-        };
+        let load =
+            |about: &str, configuration: &str, property: &str, path: &dyn Fn(&ResolvedConfig) -> Option<Indices>| {
+                let config = build(configuration);
+                // A mistake can break an invariant in the path's own design, which need not be the hunted one.
+                let script = catch_unwind(AssertUnwindSafe(|| config.instance.stored_script(&path(&config)?).ok()));
+                Self {
+                    about: about.to_owned(),
+                    origin: Question::parse(configuration).expect("a built-in name is valid"),
+                    bounds: Change::between(&general, &config),
+                    property: config.instance.find_property(property).expect("a stored path names its property"),
+                    script: script.ok().flatten(),
+                    is_boundary: false,
+                    config,
+                }
+            };
         let counterexample = |about: &str, configuration: &str, property: &str, path: &str| {
             let path: Indices = path.parse().expect("a stored path is valid");
             load(about, configuration, property, &|_| Some(path.clone()))
@@ -97,7 +98,7 @@ impl Stored {
             .map(|one| counterexample(&one.about, &one.configuration, &one.property, &one.path));
         let boundaries = Boundary::all(protocol).into_iter().map(|one| Self {
             is_boundary: true,
-            ..load(&one.about, &one.configuration, &one.property, &|custom| one.path(custom))
+            ..load(&one.about, &one.configuration, &one.property, &|config| one.path(config))
         });
         findings.chain(others).chain(boundaries).collect()
     }
@@ -114,11 +115,11 @@ impl Stored {
         diagnoser.case(question, self.property, self.script.as_ref()?)
     }
 
-    /// The other properties that the path violates in `custom`.
-    fn other_violations<'a>(&'a self, custom: &'a Custom) -> impl Iterator<Item = usize> {
-        let others = (0..custom.subject.properties().len()).filter(|property| *property != self.property);
+    /// The other properties that the path violates in `config`.
+    fn other_violations<'a>(&'a self, config: &'a ResolvedConfig) -> impl Iterator<Item = usize> {
+        let others = (0..config.instance.properties().len()).filter(|property| *property != self.property);
         others
-            .filter(|property| self.script.as_ref().is_some_and(|own| custom.subject.follow(own, *property).is_some()))
+            .filter(|property| self.script.as_ref().is_some_and(|own| config.instance.follow(own, *property).is_some()))
     }
 }
 
@@ -157,8 +158,8 @@ impl Hunt<'_> {
         };
         let mut lost = Vec::new();
         for stored in paths.into_iter().take_while(|_| goes_on()) {
-            let candidates = self.bounds_of(&self.own_bounds(stored), &stored.custom);
-            let Some((question, custom)) = self.fitting(stored, &candidates) else {
+            let candidates = self.bounds_of(&self.own_bounds(stored), &stored.config);
+            let Some((question, config)) = self.fitting(stored, &candidates) else {
                 self.work().tally.stored.unfit += 1;
                 continue;
             };
@@ -167,7 +168,7 @@ impl Hunt<'_> {
                 // In another design, a finding's path may reach only a milder harm of that finding.
                 let finding = Finding::named(&stored.about).filter(|_| case.is_none());
                 for other in stored
-                    .other_violations(&custom)
+                    .other_violations(&config)
                     .filter_map(|one| self.diagnoser.case(question.clone(), one, script))
                 {
                     let own = finding.filter(|finding| finding.properties.contains(&other.property_id()));
@@ -185,7 +186,7 @@ impl Hunt<'_> {
                 self.enter_stored(stored, case);
             } else if !stored.is_boundary {
                 let new = Misfit { question, properties: 0, is_likely: false };
-                let misfit = misfits.entry(custom.subject.name().to_owned()).or_insert(new);
+                let misfit = misfits.entry(config.instance.name().to_owned()).or_insert(new);
                 misfit.properties |= 1 << stored.property;
                 misfit.is_likely |= self.is_asked_for(stored) || self.lacks_fix(stored);
             }
@@ -217,25 +218,25 @@ impl Hunt<'_> {
 
     /// A path ends at one harm. If `--until` names another property of its finding, searches the path's bounds for that.
     fn wanted_violation(&self, stored: &Stored, case: &Case) -> Option<Case> {
-        let (subject, finding) = (&case.custom.subject, Finding::named(&stored.about)?);
+        let (instance, finding) = (&case.config.instance, Finding::named(&stored.about)?);
         let id = finding.properties[1..]
             .iter()
-            .find(|id| self.wanted.iter().any(|name| name == subject.property_name(id)))?;
-        self.diagnoser.searched(case.question.clone(), subject.find_property(id).ok()?, &self.diagnoser.limits)
+            .find(|id| self.wanted.iter().any(|name| name == instance.property_name(id)))?;
+        self.diagnoser.searched(case.question.clone(), instance.find_property(id).ok()?, &self.diagnoser.limits)
     }
 
     pub(super) fn search_stored(&self, misfit: &Misfit, time: Duration) -> Task<'_> {
         let (_, own) = self.with_fixes(&misfit.question, &[]);
         let fixes = self.fixes(&|found, repair| found.hides_cause(repair, &own));
-        let (question, custom) = self.with_fixes(&misfit.question, &fixes);
+        let (question, config) = self.with_fixes(&misfit.question, &fixes);
         let wanted = misfit.properties;
-        let search = move |custom: &Custom| self.survey(custom, wanted, time);
-        Task::new(custom, time, search, move |custom, searched| {
-            self.enter((&question, custom), &searched, &fixes);
+        let search = move |config: &ResolvedConfig| self.survey(config, wanted, time);
+        Task::new(config, time, search, move |config, searched| {
+            self.enter((&question, config), &searched, &fixes);
             let tally = &mut self.work().tally;
             tally.stored.searched += 1;
             if searched.counted.cut.is_none() && searched.counted.failed == 0 {
-                tally.exhaust(custom, &searched);
+                tally.exhaust(config, &searched);
             }
         })
     }
@@ -243,12 +244,12 @@ impl Hunt<'_> {
     /// The user's design in the bounds of `small`, raised as far as the pins need.
     ///
     /// If the pins add brokers or members, the same bounds come first with those idle.
-    pub(super) fn bounds_of(&self, bounds: &Change, small: &Custom) -> Vec<(Question, Custom)> {
+    pub(super) fn bounds_of(&self, bounds: &Change, small: &ResolvedConfig) -> Vec<(Question, ResolvedConfig)> {
         let is_valid = |bounds: &Change| self.within(bounds.clone()).is_some();
         let raised = self.plan.raised(bounds, &self.general, &self.question.bounds, &is_valid);
-        let Some((question, custom)) = self.within(raised.clone()) else { return Vec::new() };
-        let idle = idle(small, &custom).and_then(|idle| self.within(raised.with(&idle)));
-        idle.into_iter().chain([(question, custom)]).collect()
+        let Some((question, config)) = self.within(raised.clone()) else { return Vec::new() };
+        let idle = idle(small, &config).and_then(|idle| self.within(raised.with(&idle)));
+        idle.into_iter().chain([(question, config)]).collect()
     }
 
     /// The path's bounds without the events that are off.
@@ -257,9 +258,13 @@ impl Hunt<'_> {
     }
 
     /// The first of the candidates in which the path leads to its violation, or else the last one.
-    fn fitting(&self, stored: &Stored, candidates: &[(Question, Custom)]) -> Option<(Question, Custom)> {
+    fn fitting(
+        &self,
+        stored: &Stored,
+        candidates: &[(Question, ResolvedConfig)],
+    ) -> Option<(Question, ResolvedConfig)> {
         let (last, earlier) = candidates.split_last()?;
-        let fits = |(question, _): &&(Question, Custom)| {
+        let fits = |(question, _): &&(Question, ResolvedConfig)| {
             if stored.is_boundary {
                 stored.case(&self.diagnoser, question.clone()).is_some()
             } else {
@@ -270,10 +275,10 @@ impl Hunt<'_> {
     }
 
     /// If the path violates a property in the user's design without the pins, looks for that violation with them.
-    fn carried_over(&self, stored: &Stored, candidates: &[(Question, Custom)]) -> Option<Case> {
+    fn carried_over(&self, stored: &Stored, candidates: &[(Question, ResolvedConfig)]) -> Option<Case> {
         let small = Question { bounds: self.own_bounds(stored).0, ..self.question.clone() };
         let small = stored.case(&self.diagnoser, small.clone()).or_else(|| {
-            let property = stored.other_violations(&self.diagnoser.registry.customize(&small).ok()?).next()?;
+            let property = stored.other_violations(&self.diagnoser.registry.configure(&small).ok()?).next()?;
             self.diagnoser.case(small, property, stored.script.as_ref()?)
         })?;
         candidates.iter().find_map(|(question, _)| enlarged(&self.diagnoser, &small, question))
@@ -352,7 +357,7 @@ mod tests {
         for stored in paths.filter(|stored| !stored.is_boundary) {
             let small =
                 stored.case(&Diagnoser::quick(&registry), stored.origin.clone()).expect("it fails in its own bounds");
-            let raises = stored.custom.bounds.iter().filter_map(raised);
+            let raises = stored.config.bounds.iter().filter_map(raised);
             let sizes = raises.clone().filter(|(key, _)| SIZES.contains(&&**key)).collect();
             for pins in raises
                 .filter(|(key, _)| key == REPLICAS || random.choose(8) == Some(0))
@@ -367,8 +372,8 @@ mod tests {
                     bounds: [&stored.origin.bounds[..], &pins, more].concat(),
                     ..stored.origin.clone()
                 };
-                let Ok(large) = registry.customize(&with(&[])) else { continue };
-                let questions = [with(&idle(&stored.custom, &large).unwrap_or_default().0), with(&[])];
+                let Ok(large) = registry.configure(&with(&[])) else { continue };
+                let questions = [with(&idle(&stored.config, &large).unwrap_or_default().0), with(&[])];
                 tried += 1;
                 if !questions.iter().any(|question| stored.case(&diagnoser, question.clone()).is_some())
                     && !questions.iter().any(|question| enlarged(&diagnoser, &small, question).is_some())
@@ -405,9 +410,9 @@ mod tests {
                 hunt.replay_stored();
                 let entries = hunt.entries();
                 let red = entries.iter().find(|entry| entry.is_new() && entry.is_stored);
-                let custom = &red.unwrap_or_else(|| panic!("{design} passes with {bounds:?}")).case.custom;
+                let config = &red.unwrap_or_else(|| panic!("{design} passes with {bounds:?}")).case.config;
                 for (key, value) in &bounds {
-                    assert_eq!(custom.bound(key).as_ref().map(text).as_ref(), Some(value), "{design}");
+                    assert_eq!(config.bound(key).as_ref().map(text).as_ref(), Some(value), "{design}");
                 }
             }
         }

@@ -12,7 +12,7 @@ use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::{effort, fair};
 use fencepost_core::findings::{FINDINGS, Finding};
 use fencepost_core::registry::UnknownName;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 
 use super::Hunt;
@@ -87,7 +87,7 @@ impl Entry {
         let finding = self.cause().limit().and_then(Limit::finding);
         finding.is_some_and(|finding| {
             finding.name == name
-                && !FINDINGS.iter().any(|own| own.name == name && own.protocol == self.case.custom.model())
+                && !FINDINGS.iter().any(|own| own.name == name && own.protocol == self.case.config.model())
         })
     }
 
@@ -106,7 +106,7 @@ impl Entry {
 
     /// The bounds that differ from the least ones.
     pub(super) fn bounds(&self) -> Change {
-        Change(Question::parse(self.case.custom.subject.name()).expect("it is a name").bounds)
+        Change(Question::parse(self.case.config.instance.name()).expect("it is a name").bounds)
     }
 
     /// Lower is more telling: a path of the user's design, a worse harm, and then a path that is known to be the shortest.
@@ -116,9 +116,9 @@ impl Entry {
 
     /// If a more telling violation of the cause may exist, returns the index of its property.
     pub(super) fn worse_property(&self) -> Option<usize> {
-        let custom = &self.case.custom;
-        let worst = self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.protocol == custom.model()))?;
-        let property = custom.subject.find_property(worst.properties[0]).ok()?;
+        let config = &self.case.config;
+        let worst = self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.protocol == config.model()))?;
+        let property = config.instance.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause().repair().is_some()).then_some(property)
     }
@@ -129,22 +129,24 @@ pub(super) fn name(cause: &Cause, case: &Case) -> String {
 }
 
 /// Checks the argument of `--until`, and returns the own names of the bugs, the other cause or the property that it means.
-pub(super) fn causes_named(name: &str, custom: &Custom) -> Result<Vec<String>, UnknownName> {
+pub(super) fn causes_named(name: &str, config: &ResolvedConfig) -> Result<Vec<String>, UnknownName> {
     if let successors @ [_, ..] = Limit::successors(name) {
         return Ok(successors.to_vec());
     }
-    cause_named(name, custom).map(|own| vec![own]).or_else(|unknown| {
-        let (subject, mut names) = (&custom.subject, bugs_of_model(name, custom));
+    cause_named(name, config).map(|own| vec![own]).or_else(|unknown| {
+        let (instance, mut names) = (&config.instance, bugs_of_model(name, config));
         names.extend(
-            subject.find_property(name).map(|index| subject.property_name(subject.properties()[index].id).to_owned()),
+            instance
+                .find_property(name)
+                .map(|index| instance.property_name(instance.properties()[index].id).to_owned()),
         );
         if names.is_empty() { Err(unknown) } else { Ok(names) }
     })
 }
 
-fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
-    let bugs = Repair::all(custom).into_iter().flat_map(|repair| {
-        repair.kafka_bugs(custom).into_iter().map(move |bug| (bug, Cause::Design(repair.clone()).name("")))
+fn cause_named(name: &str, config: &ResolvedConfig) -> Result<String, UnknownName> {
+    let bugs = Repair::all(config).into_iter().flat_map(|repair| {
+        repair.kafka_bugs(config).into_iter().map(move |bug| (bug, Cause::Design(repair.clone()).name("")))
     });
     for (bug, of_repair) in bugs {
         if of_repair == name && bug.trigger.is_empty() {
@@ -152,15 +154,15 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
         }
     }
     let name = Finding::named(name).map_or(name, |finding| finding.name);
-    let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.model());
-    let repairs: Vec<_> = Repair::all(custom).into_iter().map(|repair| Cause::Design(repair).name("")).collect();
-    let properties = custom.subject.properties();
+    let findings = FINDINGS.iter().filter(|finding| finding.protocol == config.model());
+    let repairs: Vec<_> = Repair::all(config).into_iter().map(|repair| Cause::Design(repair).name("")).collect();
+    let properties = config.instance.properties();
     let known: Vec<_> = findings
-        .chain(Limit::all(custom.model()).iter().filter_map(Limit::finding))
+        .chain(Limit::all(config.model()).iter().filter_map(Limit::finding))
         .map(|finding| finding.name)
         .chain(repairs.iter().map(String::as_str))
-        .chain(properties.iter().map(|property| custom.subject.property_name(property.id)))
-        .chain(custom.subject.has_goals().then_some(fair::NAME))
+        .chain(properties.iter().map(|property| config.instance.property_name(property.id)))
+        .chain(config.instance.has_goals().then_some(fair::NAME))
         .chain(["new"])
         .collect();
     if known.contains(&name) || name.starts_with("limit-") || name.starts_with("permitted-") {
@@ -179,7 +181,7 @@ fn harm(cause: &Cause, case: &Case) -> usize {
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
         Cause::Limit(Limit { fix: None, .. }) => 0,
         _ if cause.similar_limit(case).is_some() => usize::MAX,
-        _ => harm_rank(case.custom.model(), id).min(usize::MAX - 1),
+        _ => harm_rank(case.config.model(), id).min(usize::MAX - 1),
     }
 }
 
@@ -222,15 +224,15 @@ impl Found {
 
     /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
     /// The repair of a new cause may also remove the code that a mutant is planted in.
-    pub(super) fn hides_cause(&self, repair: &Repair, custom: &Custom) -> bool {
+    pub(super) fn hides_cause(&self, repair: &Repair, config: &ResolvedConfig) -> bool {
         let parts = FINDINGS.iter().filter(|finding| finding.rule.is_some_and(|(key, _)| repair.implies(key)));
-        let fixed = repair.findings(custom.model()).chain(parts.filter(|one| one.protocol == custom.model()));
+        let fixed = repair.findings(config.model()).chain(parts.filter(|one| one.protocol == config.model()));
         let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());
-        let is_new = || repair.findings(custom.model()).next().is_none();
-        let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;
-        let Observed { faults, .. } = custom.subject.observed().unwrap_or_default();
+        let is_new = || repair.findings(config.model()).next().is_none();
+        let mutant = Name::of(config.instance.name().split(':').next().unwrap_or_default()).mutant;
+        let Observed { faults, .. } = config.instance.observed().unwrap_or_default();
         let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
-        let mut limits = Limit::all(custom.model()).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
+        let mut limits = Limit::all(config.model()).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
         missing.any(|finding| trigger_of(finding).is_possible_without(&ruled_out))
             || mutant.is_some_and(|mutant| self.entry(mutant).is_none()) && is_new()
             || limits
@@ -241,7 +243,7 @@ impl Found {
     fn is_news(&mut self, guess: &Cause, case: &Case) -> bool {
         let name = name(guess, case);
         let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (false, harm(guess, case), false));
-        let certain = guess.repair().is_some_and(|repair| !self.hides_cause(&repair, &case.custom));
+        let certain = guess.repair().is_some_and(|repair| !self.hides_cause(&repair, &case.config));
         // A violation to which no known cause fits is never skipped.
         let is_unexplained = matches!(guess, Cause::Unknown) && self.entry(&name).is_none();
         self.is_due(name, case) && !(known && certain) || is_unexplained

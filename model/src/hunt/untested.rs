@@ -3,7 +3,7 @@
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::{Hunt, Outcome};
@@ -19,14 +19,14 @@ impl Hunt<'_> {
     /// One sentence per key.
     pub(super) fn untested(&self, outcome: &Outcome) -> Vec<String> {
         let rules =
-            without_each_rule(&self.given, &self.design, &|question| self.diagnoser.registry.customize(question).ok());
+            without_each_rule(&self.given, &self.design, &|question| self.diagnoser.registry.configure(question).ok());
         let is_accepted = |key: &str| self.options.untested.iter().any(|name| name.eq_ignore_ascii_case(key));
         let idle = rules.iter().filter(|(key, without)| !is_accepted(key) && !self.differs_from(without, outcome));
         let idle = idle.map(|(key, _)| format!("The rule `{key}` took no effect in any search."));
         outcome.coverage.absent_pins.iter().cloned().chain(idle).collect()
     }
 
-    fn differs_from(&self, without: &Custom, outcome: &Outcome) -> bool {
+    fn differs_from(&self, without: &ResolvedConfig, outcome: &Outcome) -> bool {
         let limits = Limits { states: Some(STATES), ..self.diagnoser.limits.clone() };
         let drawn = (0..DRAWS).map(|number| {
             let (size, levels) = self.plan.draw(&mut Random::new(self.options.seed, number), None);
@@ -38,8 +38,8 @@ impl Hunt<'_> {
         let differs = |(bounds, walks): (Change, Option<Walks>)| {
             let (question, own) = self.within(bounds)?;
             let other = Question { rules: without.changed_rules.clone(), ..question };
-            let own = own.subject.with_walks(String::new(), walks);
-            own.differs_from(self.diagnoser.registry.customize(&other).ok()?.subject.as_ref(), &limits).ok()
+            let own = own.instance.with_walks(String::new(), walks);
+            own.differs_from(self.diagnoser.registry.configure(&other).ok()?.instance.as_ref(), &limits).ok()
         };
         fixed.chain(drawn).chain(stored).any(|one| differs(one) == Some(true))
     }

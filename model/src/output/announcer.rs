@@ -67,7 +67,7 @@ impl Announcer {
             },
             reports: reports.clone(),
             is_silent: options.bless || !jobs.iter().any(Job::is_judged),
-            compared: compared.map(|job| job.subject.name().to_owned()).collect(),
+            compared: compared.map(|job| job.instance.name().to_owned()).collect(),
             columns,
             is_brief,
             start,
@@ -107,14 +107,14 @@ impl Watcher for Announcer {
 
 impl Announcer {
     fn announce(&self, item: &Item, property: usize, path: &Indices, is_sampled: bool) {
-        let (subject, steps) = (&item.subject, path.steps() as u64);
-        let is_row = self.columns.get(subject.name()).is_some_and(|rows| rows.shown >> property & 1 == 1);
-        let property = subject.properties()[property];
+        let (instance, steps) = (&item.instance, path.steps() as u64);
+        let is_row = self.columns.get(instance.name()).is_some_and(|rows| rows.shown >> property & 1 == 1);
+        let property = instance.properties()[property];
         let is_expected = item.row.as_ref().map_or_else(
-            || self.compared.iter().any(|name| name == subject.name()),
+            || self.compared.iter().any(|name| name == instance.name()),
             |row| row.fails.contains_key(property.id),
         );
-        let (title, configuration) = (subject.property_title(property.id), subject.name());
+        let (title, configuration) = (instance.property_title(property.id), instance.name());
         let caveat = if is_sampled { PERHAPS_FEWER } else { "" };
         let brief = format!("found: {title} fails in {steps} steps{caveat} in {configuration}");
         if self.is_silent || is_expected && !self.is_single {
@@ -127,11 +127,11 @@ impl Announcer {
         let mut verdict = json!({
             "configuration": configuration,
             "property": property.id,
-            "name": subject.property_name(property.id),
+            "name": instance.property_name(property.id),
             "statement": property.statement,
             "found": Answer::FailsIn(steps),
             "path": path.to_string(),
-            "steps": subject.narrate(path).expect("the search found this path"),
+            "steps": instance.narrate(path).expect("the search found this path"),
         });
         if is_sampled {
             verdict["shortest"] = json!(false);

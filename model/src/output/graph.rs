@@ -15,7 +15,7 @@ use fencepost_core::engine::world::{ActionOf, World, WorldState};
 use fencepost_core::protocols::compaction::Compaction;
 use fencepost_core::protocols::fencing::Fencing;
 use fencepost_core::protocols::replication::Replication;
-use fencepost_core::registry::custom::{Custom, Question, configure};
+use fencepost_core::registry::config::{Question, ResolvedConfig, configure};
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::program::ignore_closed_pipe;
 use indexmap::IndexSet;
@@ -34,30 +34,30 @@ pub(crate) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliEr
         "fencing" => print(configure::<Fencing>(&question)?, &[], &question, states, path),
         "compaction" => print(configure::<Compaction>(&question)?, &[], &question, states, path),
         "replication" => {
-            let custom = configure::<Replication>(&question)?;
-            if custom.subject.protocol.setting.bounds.has_further_steps() {
+            let config = configure::<Replication>(&question)?;
+            if config.instance.protocol.setting.bounds.has_further_steps() {
                 return Err(CliError::Usage("no proof is linked to the model with split_fetches or resends"));
             }
-            let others = json!(custom.subject.protocol.setting.others);
-            print(custom, &[("other_variants", others)], &question, states, path)
+            let others = json!(config.instance.protocol.setting.others);
+            print(config, &[("other_variants", others)], &question, states, path)
         }
         _ => Err(CliError::Usage("only fencing, replication and compaction have a proof")),
     }
 }
 
 fn print<P: Eventful>(
-    custom: Custom<Configuration<P>>,
+    config: ResolvedConfig<Configuration<P>>,
     more_rules: &[(&str, Value)],
     question: &Question,
     states: usize,
     path: &Indices,
 ) -> Result<u8, CliError> {
     let values = |keys: &[About]| keys.iter().map(|key| (key.name.clone(), key.value.clone())).collect::<Map<_, _>>();
-    let mut header = json!({ "bounds": values(&custom.bounds), "rules": values(&custom.rules) });
+    let mut header = json!({ "bounds": values(&config.bounds), "rules": values(&config.rules) });
     for (name, value) in more_rules {
         header["rules"][name] = value.clone();
     }
-    let world = World::new(custom.subject.protocol);
+    let world = World::new(config.instance.protocol);
     let random = question.walks.iter().flat_map(|walks| {
         let steps = usize::try_from(walks.steps).unwrap_or(usize::MAX);
         let protocol = &world.protocol;

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::program::{OutputFolder, printable};
 
 use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};
@@ -212,7 +212,7 @@ impl<'a> Checker<'a> {
         other: &Diagnosis,
         fix: Option<&Repair>,
     ) -> Result<(), String> {
-        let property = entry.case.custom.subject.find_property(other.property).expect("the design has its property");
+        let property = entry.case.config.instance.find_property(other.property).expect("the design has its property");
         if fix.is_some() && other.name() == entry.name() {
             return Err("other steps have the same cause even with that fix".to_owned());
         }

@@ -5,7 +5,7 @@
 use std::sync::LazyLock;
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::PRESENT;
@@ -49,8 +49,8 @@ static OUTDATED: LazyLock<Vec<Outdated>> = LazyLock::new(|| {
 });
 
 impl Outdated {
-    fn is_of(&self, start: &Custom) -> bool {
-        let variant = Name::of(start.subject.name()).variant;
+    fn is_of(&self, start: &ResolvedConfig) -> bool {
+        let variant = Name::of(start.instance.name()).variant;
         let is_in_range =
             |release| self.from.is_none_or(|from| from <= release) && self.before.is_some_and(|end| release < end);
         self.model == start.model()
@@ -58,17 +58,17 @@ impl Outdated {
     }
 }
 
-fn has(design: &Custom, (key, value): &Pair) -> bool {
+fn has(design: &ResolvedConfig, (key, value): &Pair) -> bool {
     design.rules.iter().any(|rule| rule.name == *key && text(&rule.value) == *value)
 }
 
 /// True for a line from the list of the design's bugs. It changes nothing, so only a printed file has one.
-pub(super) fn repeats_a_bug(rule: &Pair, start: &Custom) -> bool {
+pub(super) fn repeats_a_bug(rule: &Pair, start: &ResolvedConfig) -> bool {
     rule.1 == PRESENT && has(start, rule)
 }
 
 /// True if `printer` copied this rule from `start`, which no longer has it. Files before 0.1.5 name no printer.
-pub(super) fn is_outdated(rule: &Pair, start: &Custom, printer: Option<&Version>) -> bool {
+pub(super) fn is_outdated(rule: &Pair, start: &ResolvedConfig, printer: Option<&Version>) -> bool {
     let is_copy = |one: &Outdated| one.rule == *rule && printer <= Some(&one.printed_until) && one.is_of(start);
     !has(start, rule) && OUTDATED.iter().any(is_copy)
 }

@@ -10,7 +10,7 @@ use std::fmt;
 use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
@@ -117,7 +117,7 @@ impl ConfigFile {
         let (rules, _) = self.own_rules(registry);
         let mut bounds = self.set.clone().unwrap_or_default().pairs;
         if self.printed_from.is_some() {
-            let start = registry.customize(&question)?;
+            let start = registry.configure(&question)?;
             bounds.retain(|(key, value)| !(brings_a_bug_back(key, value) && start.bound(key) == Some(json!(false))));
             // A printed default must not replace a bound that the steps need.
             let is_default = |key: &str, value: &str| {
@@ -149,7 +149,7 @@ impl ConfigFile {
     fn own_rules(&self, registry: &Registry) -> (Pairs, Pairs) {
         let mut rules = self.rules.clone().unwrap_or_default().pairs;
         // The name's own bounds may be valid only together with those under `set`.
-        let Ok(start) = self.named(registry).and_then(|question| registry.customize(&question)) else {
+        let Ok(start) = self.named(registry).and_then(|question| registry.configure(&question)) else {
             return (rules, Vec::new());
         };
         let has_list = rules.extract_if(.., |rule| repeats_a_bug(rule, &start)).count() > 0;
@@ -163,22 +163,22 @@ impl ConfigFile {
         question: Question,
         timing: Option<Timing>,
         registry: &Registry,
-    ) -> Result<(Option<Story>, Custom), QuestionError> {
+    ) -> Result<(Option<Story>, ResolvedConfig), QuestionError> {
         let Some(steps) = &self.steps else {
             let needless = |_| Err(QuestionError::Invalid("`timing` needs `steps`".to_owned()));
-            return self.timing.map_or_else(|| Ok((None, registry.customize(&question)?)), needless);
+            return self.timing.map_or_else(|| Ok((None, registry.configure(&question)?)), needless);
         };
         let timing = timing.or(self.timing).unwrap_or_default();
-        let (mut story, custom) = Story::new(steps, question, timing, registry)?;
+        let (mut story, config) = Story::new(steps, question, timing, registry)?;
         story.title = self.title();
         let impossible = self.expect.iter().flat_map(|entries| &entries.pairs).find(|(key, _)| key == "impossible");
         story.impossible = impossible.and_then(|(_, step)| step.parse().ok());
-        Ok((Some(story), custom))
+        Ok((Some(story), config))
     }
 
     /// Returns warnings for suspicious lines of the configuration file. Earlier releases accepted such lines, so they
     /// are not errors.
-    pub(crate) fn warnings(&self, custom: &Custom, registry: &Registry) -> Vec<String> {
+    pub(crate) fn warnings(&self, config: &ResolvedConfig, registry: &Registry) -> Vec<String> {
         let sections = || self.set.iter().chain(&self.rules);
         let empty = sections().flat_map(|entries| &entries.empty);
         let mut warnings: Vec<_> = empty
@@ -197,13 +197,13 @@ impl ConfigFile {
             set().filter(|name| key.is_named(name)).chain(in_rules).collect::<Vec<_>>()
         };
         let rule_names = |key: &About| rules().filter(|name| key.is_named(name)).collect::<Vec<_>>();
-        for names in custom.bounds.iter().map(bound_names).chain(custom.rules.iter().map(rule_names)) {
+        for names in config.bounds.iter().map(bound_names).chain(config.rules.iter().map(rule_names)) {
             if let [first, .., last] = names[..] {
                 warnings.push(format!("`{first}` and `{last}` are the same key; only `{last}` counts"));
             }
         }
         let in_name = Question::parse(&self.configuration).unwrap_or_default().bounds;
-        for key in custom.bounds.iter().filter(|key| !bound_names(key).is_empty()) {
+        for key in config.bounds.iter().filter(|key| !bound_names(key).is_empty()) {
             let overridden = in_name
                 .iter()
                 .filter(|(name, value)| key.is_named(name) && key.translated(name, value) != text(&key.value));
@@ -213,7 +213,7 @@ impl ConfigFile {
         warnings
     }
 
-    pub(crate) fn expected(&self, custom: &Custom, registry: &Registry) -> Result<Expected, QuestionError> {
+    pub(crate) fn expected(&self, config: &ResolvedConfig, registry: &Registry) -> Result<Expected, QuestionError> {
         let mut expected = Expected::default();
         for (key, value) in self.expect.iter().flat_map(|entries| &entries.pairs) {
             let stray = value
@@ -236,7 +236,7 @@ impl ConfigFile {
                 continue;
             }
             if key == "consumer" {
-                if self.steps.is_none() || custom.model() != "consumer" {
+                if self.steps.is_none() || config.model() != "consumer" {
                     return Err(QuestionError::Invalid(
                         "expect.consumer needs a story of the model `consumer`".to_owned(),
                     ));
@@ -246,9 +246,9 @@ impl ConfigFile {
             }
             let start = value.to_ascii_lowercase().find(BECAUSE);
             let verdict = ExpectedVerdict::parse(value[..start.unwrap_or(value.len())].trim_end());
-            let unknown = |error| QuestionError::Invalid(format!("{error}\n{}", property_advice(custom.protocol)));
+            let unknown = |error| QuestionError::Invalid(format!("{error}\n{}", property_advice(config.protocol)));
             let (verdict, property) =
-                (verdict.ok_or_else(|| invalid(VERDICTS))?, custom.subject.find_property(key).map_err(unknown)?);
+                (verdict.ok_or_else(|| invalid(VERDICTS))?, config.instance.find_property(key).map_err(unknown)?);
             if let Some(start) = start {
                 if !verdict.is_failure() {
                     return Err(invalid("a failure, so it cannot have a cause"));
@@ -256,7 +256,7 @@ impl ConfigFile {
                 let names = cause_names(&value[start + BECAUSE.len()..]);
                 let names = names
                     .iter()
-                    .map(|name| causes::resolve(name, custom, registry))
+                    .map(|name| causes::resolve(name, config, registry))
                     .collect::<Result<Vec<_>, _>>()?
                     .concat();
                 if names.is_empty() {

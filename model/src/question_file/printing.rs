@@ -5,7 +5,7 @@ use std::fmt::Write;
 use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::design::{PRESENT, is_part_of};
 use fencepost_fixtures::yaml;
@@ -20,33 +20,33 @@ type Pair = (String, String);
 
 /// A question as a file, with every key explained. What the user has given keeps its spelling, because a hunt reads that.
 pub(crate) fn print(given: &Question, expected: &Expected, registry: &Registry) -> Result<String, QuestionError> {
-    let custom = registry.customize(given)?;
-    let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
-    let (subject, mut base) = (custom.subject.as_ref(), given.base.clone());
-    let mut out = Starter::of(&custom).map(|starter| starter.introduction(Name::of(&base))).unwrap_or_default();
+    let config = registry.configure(given)?;
+    let start = registry.configure(&Question { base: given.base.clone(), ..Question::default() })?;
+    let (instance, mut base) = (config.instance.as_ref(), given.base.clone());
+    let mut out = Starter::of(&config).map(|starter| starter.introduction(Name::of(&base))).unwrap_or_default();
     out.push_str("# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\n");
-    for key in custom.bounds.iter().filter(|key| brings_a_bug_back(&key.name, &text(&key.value))) {
+    for key in config.bounds.iter().filter(|key| brings_a_bug_back(&key.name, &text(&key.value))) {
         let has_own_name = given.bounds.iter().any(|(name, _)| key.is_named(name) && !key.has_kafka_name(name));
         base.extend(has_own_name.then(|| format!(":{}={}", key.name, key.value)));
     }
     let _ = writeln!(out, "configuration: {base}");
     out.push_str("# The values below come from this configuration. To check another one, print the file again.\n");
     let _ = writeln!(out, "printed_from: {base}\nprinted_by: {VERSION}");
-    for (section, lines) in [("set", bounds(given, &custom)), ("rules", rules(given, &custom, &start))] {
+    for (section, lines) in [("set", bounds(given, &config)), ("rules", rules(given, &config, &start))] {
         out.extend((!lines.is_empty()).then(|| format!("\n{section}:\n{lines}")));
     }
     out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");
-    let Walks { number, seed, steps } = subject.walks().unwrap_or(Walks { seed: 0, number: 0, steps: 100 });
+    let Walks { number, seed, steps } = instance.walks().unwrap_or(Walks { seed: 0, number: 0, steps: 100 });
     let _ = writeln!(out, "walks: {{number: {number}, seed: {seed}, steps: {steps}}}");
     out.push_str("\n# Check every property in every state, even after an event that it excludes.\n");
     out.push_str("# With false, a setting that permits a loss switches the property off, and the check passes.\n");
     let _ = writeln!(out, "unconditional: {}\n\n# A property's verdict: {VERDICTS}.", given.unconditional);
     out.push_str("# `fails because CAUSE and CAUSE` accepts a failure only for those causes.\n");
     out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
-    Ok(out + &expectations(&custom, expected))
+    Ok(out + &expectations(&config, expected))
 }
 
-fn bounds(given: &Question, custom: &Custom) -> String {
+fn bounds(given: &Question, config: &ResolvedConfig) -> String {
     let is_given = |name: &str| given.bounds.iter().chain(&given.rules).any(|(own, _)| own.eq_ignore_ascii_case(name));
     let lines = |key: &About| {
         let (name, value) = (&key.name, flow(&key.value));
@@ -68,19 +68,19 @@ fn bounds(given: &Question, custom: &Custom) -> String {
         help(key) + &setting.map(entry).unwrap_or_default() + &own
     };
     // The user's settings come first, and keep their order.
-    let mut keys: Vec<_> = custom.bounds.iter().collect();
+    let mut keys: Vec<_> = config.bounds.iter().collect();
     keys.sort_by_key(|key| given.bounds.iter().rposition(|(own, _)| key.has_kafka_name(own)).unwrap_or(usize::MAX));
     keys.into_iter().map(lines).collect()
 }
 
 /// The user's own rules come last and keep their order, because a later rule wins.
-fn rules(given: &Question, custom: &Custom, start: &Custom) -> String {
+fn rules(given: &Question, config: &ResolvedConfig, start: &ResolvedConfig) -> String {
     let mut out = String::new();
-    for key in custom.rules.iter().filter(|key| given.rules.iter().all(|(own, _)| !key.is_named(own))) {
+    for key in config.rules.iter().filter(|key| given.rules.iter().all(|(own, _)| !key.is_named(own))) {
         let (name, value) = (&key.name, flow(&key.value));
         // A printed value would stay when the user edits the key that implies it.
         let is_default = start.rules.iter().any(|own| own.name == *name && own.value == key.value);
-        let whole = custom.rules.iter().find(|whole| is_part_of(name, &whole.name));
+        let whole = config.rules.iter().find(|whole| is_part_of(name, &whole.name));
         let source = whole.map(|whole| format!("`{}`", whole.name)).or((!is_default).then(|| "your other keys".into()));
         // A later version may correct which bugs a release has.
         let source = source.or((key.value == PRESENT).then(|| "`configuration`".into()));
@@ -91,7 +91,7 @@ fn rules(given: &Question, custom: &Custom, start: &Custom) -> String {
         };
     }
     for pair in last_values(&given.rules) {
-        out.extend(custom.rules.iter().find(|key| key.is_named(&pair.0)).map(help));
+        out.extend(config.rules.iter().find(|key| key.is_named(&pair.0)).map(help));
         out += &entry(pair);
     }
     out
@@ -116,7 +116,7 @@ pub(crate) fn last_values(pairs: &[Pair]) -> impl Iterator<Item = &Pair> {
 }
 
 /// A story as a file, with the changes of the flags and without the derived bounds.
-pub(crate) fn print_story(story: &Story, custom: &Custom, expected: &Expected) -> String {
+pub(crate) fn print_story(story: &Story, config: &ResolvedConfig, expected: &Expected) -> String {
     let Question { base, bounds, rules, unconditional, .. } = &story.given;
     let mut out = story.title.as_ref().map(|title| format!("title: {}\n", json!(title))).unwrap_or_default();
     let _ = writeln!(out, "configuration: {base}");
@@ -126,10 +126,10 @@ pub(crate) fn print_story(story: &Story, custom: &Custom, expected: &Expected) -
     }
     let _ = writeln!(out, "unconditional: {unconditional}\ntiming: {}\nsteps:", story.timing);
     out.extend(story.lines().flat_map(|line| ["- ", line, "\n"]));
-    out + "expect:\n" + &expectations(custom, expected)
+    out + "expect:\n" + &expectations(config, expected)
 }
 
-fn expectations(Custom { subject, .. }: &Custom, expected: &Expected) -> String {
+fn expectations(ResolvedConfig { instance, .. }: &ResolvedConfig, expected: &Expected) -> String {
     let mut out = expected.impossible.map(|step| format!("  impossible: {step}\n")).unwrap_or_default();
     out.extend(expected.is_stuck.then_some("  consumer: stuck\n"));
     if !expected.untested.is_empty() {
@@ -141,7 +141,7 @@ fn expectations(Custom { subject, .. }: &Custom, expected: &Expected) -> String 
     for (property, verdict) in &expected.verdicts {
         let causes =
             expected.causes.get(property).map(|names| format!("{BECAUSE}{}", names.join(" and "))).unwrap_or_default();
-        let _ = writeln!(out, "  {}: {verdict}{causes}", subject.property_name(subject.properties()[*property].id));
+        let _ = writeln!(out, "  {}: {verdict}{causes}", instance.property_name(instance.properties()[*property].id));
     }
     out
 }

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use fencepost_core::engine::keys::About;
-use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question, QuestionError};
+use fencepost_core::registry::config::{MAX_WALK_STEPS, Question, QuestionError};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::fixes;
-use fencepost_core::registry::{Entry, Registry, Subject};
+use fencepost_core::registry::{Entry, ModelInstance, Registry};
 use fencepost_fixtures::variants::bug_names::is_id;
 use fencepost_fixtures::variants::design::{Fix, STATES};
 use serde_json::{Map, Value, json};
@@ -14,8 +14,8 @@ use serde_json::{Map, Value, json};
 use crate::story::{Vocabulary, vocabularies};
 
 /// The protocol's first configuration that also has its optional properties.
-pub(crate) fn with_all_properties(entry: &Entry) -> Option<&dyn Subject> {
-    entry.subjects.iter().rev().max_by_key(|subject| subject.properties().len()).map(|subject| &**subject)
+pub(crate) fn with_all_properties(entry: &Entry) -> Option<&dyn ModelInstance> {
+    entry.instances.iter().rev().max_by_key(|instance| instance.properties().len()).map(|instance| &**instance)
 }
 
 /// The file's JSON Schema. The configuration's name selects the keys.
@@ -25,28 +25,28 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
     let steps = json!({"type": "integer", "minimum": 0, "maximum": MAX_WALK_STEPS});
     let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
     let mut protocols = Vec::new();
-    for subject in registry.protocols.iter().filter_map(with_all_properties) {
-        let custom = registry.customize(&Question::parse(subject.name())?)?;
+    for instance in registry.protocols.iter().filter_map(with_all_properties) {
+        let config = registry.configure(&Question::parse(instance.name())?)?;
         let names =
-            subject.properties().into_iter().flat_map(|property| [property.id, subject.property_name(property.id)]);
+            instance.properties().into_iter().flat_map(|property| [property.id, instance.property_name(property.id)]);
         let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
-        let has_rule = |fix: &&Fix| fix.rules.iter().any(|(key, _)| custom.rules.iter().any(|rule| rule.name == *key));
-        let own = || fixes().iter().filter(|fix| fix.model == custom.model());
-        let mut rules = mapping(key_schemas(&custom.rules));
+        let has_rule = |fix: &&Fix| fix.rules.iter().any(|(key, _)| config.rules.iter().any(|rule| rule.name == *key));
+        let own = || fixes().iter().filter(|fix| fix.model == config.model());
+        let mut rules = mapping(key_schemas(&config.rules));
         if let Some(names) =
             name_pattern(fixes().iter().filter(has_rule).chain(own().filter(|fix| fix.planted().is_some())))
         {
             rules["patternProperties"] = json!({format!("^({names})$"): {"enum": STATES.map(|(word, _)| word)}});
         }
         let bugs = name_pattern(own()).map(|names| format!("|^({names})(:.+)?$")).unwrap_or_default();
-        let vocabulary = vocabularies().get(custom.model());
+        let vocabulary = vocabularies().get(config.model());
         let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
         let counts = ["states", "impossible"].map(|key| (key.to_owned(), count.clone()));
-        let stuck = (custom.model() == "consumer").then(|| ("consumer".to_owned(), json!({"const": "stuck"})));
+        let stuck = (config.model() == "consumer").then(|| ("consumer".to_owned(), json!({"const": "stuck"})));
         let untested = ("untested".to_owned(), json!({"type": "array", "items": {"type": "string"}}));
-        protocols.push(json!({"title": custom.protocol, "properties": {
-            "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(subject.name()).protocol)},
-            "set": mapping(key_schemas(&custom.bounds)),
+        protocols.push(json!({"title": config.protocol, "properties": {
+            "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(instance.name()).protocol)},
+            "set": mapping(key_schemas(&config.bounds)),
             "rules": rules,
             "steps": vocabulary.map_or(json!(false), Vocabulary::schema),
             "expect": mapping(verdicts.chain(counts).chain(stuck).chain([untested]).collect()),

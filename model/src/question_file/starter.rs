@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use fencepost_core::harness::{LATEST_STARTER, THREE_BROKER_STARTER};
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;
 
@@ -19,12 +19,12 @@ const WITH_THREE_BROKERS: Starter = Starter { property: "isr-has-committed", uns
 
 impl Starter {
     /// Returns `None` if the configuration has other bounds.
-    pub(crate) fn of(custom: &Custom) -> Option<&'static Self> {
-        let question = Question::parse(custom.subject.name()).ok().filter(Question::has_starter_bounds)?;
+    pub(crate) fn of(config: &ResolvedConfig) -> Option<&'static Self> {
+        let question = Question::parse(config.instance.name()).ok().filter(Question::has_starter_bounds)?;
         if Name::of(&question.base).bounds == THREE_BROKER_STARTER {
             return Some(&WITH_THREE_BROKERS);
         }
-        Model::named(custom.model()).map(|model| &model.starter)
+        Model::named(config.model()).map(|model| &model.starter)
     }
 
     /// The comment at the top of the file of the configuration `name`.

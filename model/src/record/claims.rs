@@ -6,7 +6,7 @@ use fencepost_core::engine::keys::{is_on, text};
 use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::Value;
 
@@ -26,18 +26,18 @@ pub(super) fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
 }
 
 fn follows_a_change(case: &Case, condition: &str) -> bool {
-    let can_change = |bound| case.custom.bound(bound).is_some_and(|value| is_on(&value));
+    let can_change = |bound| case.config.bound(bound).is_some_and(|value| is_on(&value));
     CHANGES.iter().any(|(setting, bound, _)| condition.starts_with(setting) && can_change(bound))
 }
 
 /// The case's question under the condition.
 fn question_with(case: &Case, condition: &str) -> Option<Question> {
     let changes =
-        Question::parse(format!(":{}", bounds(case.custom.protocol, condition)?).trim_end_matches(':')).ok()?;
+        Question::parse(format!(":{}", bounds(case.config.protocol, condition)?).trim_end_matches(':')).ok()?;
     let mut question = case.question.clone();
     if changes.bounds.iter().any(|(key, value)| key == "brokers" && value == "1") {
         // The one broker gets the faults and the work of all.
-        for (name, items) in case.custom.bounds.iter().filter_map(|key| Some((&key.name, key.value.as_array()?))) {
+        for (name, items) in case.config.bounds.iter().filter_map(|key| Some((&key.name, key.value.as_array()?))) {
             let most = items.iter().filter_map(Value::as_u64).max().map(|most| format!("{most},0,0,0"));
             question
                 .bounds
@@ -70,12 +70,12 @@ impl Checker<'_> {
 
     /// True if a finished search finds no violation, and `None` if it does not finish.
     fn is_clean(&mut self, question: &Question, property: usize) -> Option<bool> {
-        let custom = self
+        let config = self
             .diagnoser
             .registry
-            .customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() })
+            .configure(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() })
             .ok()?;
-        let keys = custom.bounds.iter().chain(&custom.rules).filter(|key| key.value != "fixed");
+        let keys = config.bounds.iter().chain(&config.rules).filter(|key| key.value != "fixed");
         let values: Vec<_> = keys.map(|key| format!("{}={}", key.name, text(&key.value))).collect();
         let mutant = question.base.split(['+', '/']).nth(2).unwrap_or_default();
         *self.is_clean.entry((format!("{mutant} {}", values.join(":")), property)).or_insert_with(|| {
@@ -83,7 +83,7 @@ impl Checker<'_> {
             let request = Request::new(&self.diagnoser.limits, &Silent);
             let request =
                 Request { properties: 1 << property, enough: &enough, strategy: Strategy::Beyond(STATES), ..request };
-            let survey = custom.subject.state_space()?.survey(&request);
+            let survey = config.instance.state_space()?.survey(&request);
             if enough(&survey) { Some(false) } else { survey.counted().cut.is_none().then_some(true) }
         })
     }

@@ -4,7 +4,7 @@ use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::yaml;
 
 use crate::cause::{Case, Diagnoser, Limit};
@@ -20,10 +20,10 @@ pub(super) fn completed(text: &str, registry: &Registry) -> Result<(String, Vec<
     let (diagnoser, mut missing) = (Diagnoser::quick(registry), Vec::new());
     for Record { about, configuration, property, path } in &mut records {
         let question = Question::parse(configuration).map_err(|error| error.to_string())?;
-        let subject = registry.customize(&question).map_err(|error| error.to_string())?.subject;
-        let index = subject.find_property(property).map_err(|error| error.to_string())?;
-        let violated = path.parse().ok().and_then(|path| subject.violated(&path).ok()).unwrap_or_default();
-        if violated.iter().all(|one| one.id != subject.properties()[index].id) {
+        let instance = registry.configure(&question).map_err(|error| error.to_string())?.instance;
+        let index = instance.find_property(property).map_err(|error| error.to_string())?;
+        let violated = path.parse().ok().and_then(|path| instance.violated(&path).ok()).unwrap_or_default();
+        if violated.iter().all(|one| one.id != instance.properties()[index].id) {
             match search(&diagnoser, about, &question, index) {
                 Some(case) => (*property, *path) = (case.property_id().to_owned(), case.path.to_string()),
                 None => missing.push(format!("no path for {about} was found in {configuration}")),
@@ -36,14 +36,14 @@ pub(super) fn completed(text: &str, registry: &Registry) -> Result<(String, Vec<
 /// A shorter violation can hide a known limit from a search, but not from random walks. Those may show it by
 /// another property.
 fn search(diagnoser: &Diagnoser<'_>, about: &str, question: &Question, property: usize) -> Option<Case> {
-    let subject = diagnoser.registry.customize(question).ok()?.subject;
+    let instance = diagnoser.registry.configure(question).ok()?.instance;
     let is_limit = about.starts_with("limit-");
     let sample =
-        |seed| subject.sample(&Indices(vec![0]), &mut Random::new(0, seed), SAMPLE_STEPS, 0, &diagnoser.limits);
+        |seed| instance.sample(&Indices(vec![0]), &mut Random::new(0, seed), SAMPLE_STEPS, 0, &diagnoser.limits);
     let violations =
         (0..SAMPLES).flat_map(|seed| sample(seed).violations).filter(|(own, _)| is_limit || *own == property);
     let walked = violations.filter_map(|(own, path)| {
-        diagnoser.case(question.clone(), own, &subject.shortened(&subject.script(&path), own))
+        diagnoser.case(question.clone(), own, &instance.shortened(&instance.script(&path), own))
     });
     let shortest =
         diagnoser.searched(question.clone(), property, &Limits { states: Some(STATES), ..Limits::default() });

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::findings::{FINDINGS, Finding};
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
@@ -61,11 +61,12 @@ fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
 fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &Registry) -> Option<Case> {
     let (protocol, diagnoser, version) =
         (Name::of(&steps.configuration).protocol, Diagnoser::quick(registry), release.to_string());
-    let (subject, stored) = (registry.resolve(&steps.configuration).ok()?, Question::parse(&steps.configuration).ok()?);
+    let (instance, stored) =
+        (registry.resolve(&steps.configuration).ok()?, Question::parse(&steps.configuration).ok()?);
     let base = Name { variant: &version, ..Name::of(&stored.base) }.to_string();
     let question = Question { base, rules: Release::of(protocol, &version)?.fixes(), ..stored };
-    let property = subject.find_property(&steps.property).ok()?;
-    let script = subject.script(&steps.path.parse().ok()?);
+    let property = instance.find_property(&steps.property).ok()?;
+    let script = instance.script(&steps.path.parse().ok()?);
     let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
     let case = diagnoser
         .case(question.clone(), property, &script)
@@ -80,11 +81,11 @@ pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registr
     if !finding.can_be_in(release) || !is_modelled(finding.protocol, release) {
         return None;
     }
-    let (subject, diagnoser, version) =
+    let (instance, diagnoser, version) =
         (registry.find(finding.configuration).ok()?, Diagnoser::quick(registry), release.to_string());
     let base = Name { variant: &version, ..Name::of(finding.configuration) }.to_string();
-    let property = subject.find_property(finding.properties[0]).ok()?;
-    let script = subject.script(&finding.path.parse().expect("a finding has a valid path"));
+    let property = instance.find_property(finding.properties[0]).ok()?;
+    let script = instance.script(&finding.path.parse().expect("a finding has a valid path"));
     // Another bug of the release could hide this one, or cause the same violation.
     let rules = Release::of(finding.protocol, &version)?.fixes();
     let question = Question { base, rules, ..Question::default() };

@@ -5,7 +5,7 @@
 use std::collections::HashMap;
 
 use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{GENERAL, Registry};
 
@@ -23,19 +23,19 @@ const STALE_READ: &str = "P5-zombie";
 
 /// The design of `case` under the condition, or `None` if its model has no key for that setting.
 fn pinned(case: &Case, condition: &str) -> Option<String> {
-    let custom = &case.custom;
-    let pins = bounds(custom.model(), condition)?.split(':').filter(|pin| !pin.is_empty());
+    let config = &case.config;
+    let pins = bounds(config.model(), condition)?.split(':').filter(|pin| !pin.is_empty());
     let mut pins: Vec<_> = pins.map(str::to_owned).collect();
     // The claim is about a setting that keeps its value. `settings::exception` names the commands that bypass it.
     let changes = CHANGES.iter().filter(|(setting, ..)| condition.starts_with(setting)).map(|(_, bound, _)| *bound);
     for key in changes.chain((condition == "replication.factor is 1").then_some("reassignments")) {
-        pins.extend(custom.bound(key).map(|value| format!("{key}={}", if value.is_boolean() { "false" } else { "0" })));
+        pins.extend(config.bound(key).map(|value| format!("{key}={}", if value.is_boolean() { "false" } else { "0" })));
     }
     // A hunt leaves these events off, but the bug needs them.
-    for key in keys_that_are_off(custom) {
+    for key in keys_that_are_off(config) {
         let is_free = pins.iter().all(|pin| !pin.starts_with(&format!("{key}=")));
         pins.extend(
-            custom.bound(&key).filter(|value| is_free && is_on(value)).map(|on| format!("{key}={}", text(&on))),
+            config.bound(&key).filter(|value| is_free && is_on(value)).map(|on| format!("{key}={}", text(&on))),
         );
     }
     pins.insert(0, Name { bounds: GENERAL, ..Name::of(&case.question.base) }.to_string());
@@ -79,7 +79,7 @@ fn refuted(claims: impl Iterator<Item = (Known, &'static str)>, seed: u64) -> (u
         let entries = hunts.entry(name).or_insert_with_key(|name| hunt(&registry, name, seed));
         tried += 1;
         refuted.extend(entries.iter().find(|entry| shows(entry, bug)).map(|Entry { case, .. }| {
-            format!("{} although {condition}: {} in {}", bug.name(), case.property_id(), case.custom.subject.name())
+            format!("{} although {condition}: {} in {}", bug.name(), case.property_id(), case.config.instance.name())
         }));
     }
     (tried, refuted)

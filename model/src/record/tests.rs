@@ -62,9 +62,9 @@ fn every_claim_of_a_finding_was_checked_on_some_release_or_names_a_needed_featur
 fn each_stored_path_violates_its_property() {
     let registry = Registry::shipped();
     for Record { about, configuration, property, path } in MODELS.iter().flat_map(records) {
-        let subject = registry.resolve(&configuration).expect("a configuration");
-        let id = subject.properties()[subject.find_property(&property).expect("a property")].id;
-        let violated = path.parse().ok().and_then(|path| subject.violated(&path).ok()).unwrap_or_default();
+        let instance = registry.resolve(&configuration).expect("a configuration");
+        let id = instance.properties()[instance.find_property(&property).expect("a property")].id;
+        let violated = path.parse().ok().and_then(|path| instance.violated(&path).ok()).unwrap_or_default();
         assert!(violated.iter().any(|one| one.id == id), "{about} is stale; record `paths`");
     }
 }

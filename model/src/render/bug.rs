@@ -188,8 +188,8 @@ fn releases(finding: &Finding) -> String {
             single.iter().map(ToString::to_string).chain(whole).collect::<Vec<_>>().join(", ")
         )
     });
-    let subject = if finding.client { "Releases of the Java client" } else { "Releases" };
-    format!("{subject}: {}.", ranges.collect::<Vec<_>>().join("; "))
+    let instance = if finding.client { "Releases of the Java client" } else { "Releases" };
+    format!("{instance}: {}.", ranges.collect::<Vec<_>>().join("; "))
 }
 
 /// What an operator observes, and each log line, exception or metric that the demo saw.

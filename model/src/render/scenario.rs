@@ -8,15 +8,15 @@ use fencepost_core::engine::flags::PropertyFlags;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{RenderError, Subject};
+use fencepost_core::registry::{ModelInstance, RenderError};
 
 use super::steps::first_violations;
 use crate::cause::harm_rank;
 use crate::check::scope::{Standing, Unviolated};
 
 /// The command that shows a path of this configuration, up to the path's indices.
-pub(crate) fn command(subject: &dyn Subject) -> String {
-    format!("{} show {} --path ", program(), quoted(subject.name()))
+pub(crate) fn command(instance: &dyn ModelInstance) -> String {
+    format!("{} show {} --path ", program(), quoted(instance.name()))
 }
 
 /// An argument as a shell needs it.
@@ -26,15 +26,19 @@ pub(crate) fn quoted(word: &str) -> String {
 }
 
 /// The id of `preferred` if a state of the path violates it, or else that of the most harmful property that one violates.
-pub(crate) fn main_violation(subject: &dyn Subject, path: &Indices, preferred: Option<&str>) -> Option<&'static str> {
-    let (timeline, protocol) = (subject.timeline(path)?, Name::of(subject.name()).protocol);
-    let violated = subject.properties().into_iter().map(|one| one.id).filter(|id| timeline.verdict(id).is_some());
+pub(crate) fn main_violation(
+    instance: &dyn ModelInstance,
+    path: &Indices,
+    preferred: Option<&str>,
+) -> Option<&'static str> {
+    let (timeline, protocol) = (instance.timeline(path)?, Name::of(instance.name()).protocol);
+    let violated = instance.properties().into_iter().map(|one| one.id).filter(|id| timeline.verdict(id).is_some());
     violated.min_by_key(|id| (Some(*id) != preferred, harm_rank(protocol, id)))
 }
 
 /// The actions that can follow `path`, each with its index.
-pub(crate) fn next_actions(subject: &dyn Subject, path: &Indices) -> Result<Vec<(usize, String)>, RenderError> {
-    let all = subject.next_actions(path)?;
+pub(crate) fn next_actions(instance: &dyn ModelInstance, path: &Indices) -> Result<Vec<(usize, String)>, RenderError> {
+    let all = instance.next_actions(path)?;
     // Two messages can differ only in what their text leaves out, such as the connection that they belong to.
     let distinct = |(index, action): (usize, &String)| {
         let count = |some: &[String]| some.iter().filter(|other| *other == action).count();
@@ -54,25 +58,25 @@ pub(crate) fn listed(actions: &[(usize, String)]) -> String {
 }
 
 /// One sentence for each property that a state of the path violates, and for each event that switched properties off.
-pub(crate) fn results(subject: &dyn Subject, path: &Indices) -> Vec<String> {
-    let violated = subject.timeline(path).as_ref().map(first_violations).unwrap_or_default();
-    let sentences = violated.iter().map(|(id, step)| format!("Step {step} violates {}.", subject.property_title(id)));
-    sentences.chain(unviolated(subject, path)).collect()
+pub(crate) fn results(instance: &dyn ModelInstance, path: &Indices) -> Vec<String> {
+    let violated = instance.timeline(path).as_ref().map(first_violations).unwrap_or_default();
+    let sentences = violated.iter().map(|(id, step)| format!("Step {step} violates {}.", instance.property_title(id)));
+    sentences.chain(unviolated(instance, path)).collect()
 }
 
 /// Says if the path violates nothing, and which properties an event has switched off.
-pub(crate) fn unviolated(subject: &dyn Subject, path: &Indices) -> Vec<String> {
-    let Some(timeline) = subject.timeline(path) else { return Vec::new() };
+pub(crate) fn unviolated(instance: &dyn ModelInstance, path: &Indices) -> Vec<String> {
+    let Some(timeline) = instance.timeline(path) else { return Vec::new() };
     let (mut sentences, violated) = (Vec::new(), first_violations(&timeline));
     if violated.is_empty() {
         sentences.push("This path violates no property.".to_owned());
     }
     let rest =
-        Unviolated::new(subject, PropertyFlags { failed: 0, ..subject.flags_after(&subject.script(path)) }, false);
+        Unviolated::new(instance, PropertyFlags { failed: 0, ..instance.flags_after(&instance.script(path)) }, false);
     let mut unchecked = BTreeMap::<_, Vec<_>>::new();
-    for property in subject.properties().iter().filter(|property| !violated.contains_key(property.id)) {
+    for property in instance.properties().iter().filter(|property| !violated.contains_key(property.id)) {
         if let Standing::Conditional(when) | Standing::NotChecked(when) = rest.standing(property.id) {
-            unchecked.entry(when).or_default().push(subject.property_name(property.id));
+            unchecked.entry(when).or_default().push(instance.property_name(property.id));
         }
     }
     for (when, names) in unchecked {
@@ -82,8 +86,8 @@ pub(crate) fn unviolated(subject: &dyn Subject, path: &Indices) -> Vec<String> {
 }
 
 /// How the path can continue.
-pub(crate) fn ending(subject: &dyn Subject, path: &Indices) -> Result<String, RenderError> {
-    let next = match &next_actions(subject, path)?[..] {
+pub(crate) fn ending(instance: &dyn ModelInstance, path: &Indices) -> Result<String, RenderError> {
+    let next = match &next_actions(instance, path)?[..] {
         [] => "the bounds allow no further step.".to_owned(),
         actions => format!("the next --step can be:{}", listed(actions)),
     };

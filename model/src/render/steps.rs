@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use fencepost_core::engine::path::{Indices, PathError};
 use fencepost_core::engine::timeline::Timeline;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
 
@@ -37,7 +37,7 @@ impl<'a> Claim<'a> {
 
 /// Each of the `headings` follows its number of steps.
 pub(crate) fn text(
-    subject: &dyn Subject,
+    instance: &dyn ModelInstance,
     path: &Indices,
     claim: Option<Claim<'_>>,
     detail: Detail,
@@ -45,17 +45,17 @@ pub(crate) fn text(
     headings: &[(usize, String)],
 ) -> Result<String, PathError> {
     let (property, is_shortest) = (claim.map(|claim| claim.id), claim.is_some_and(|claim| claim.is_shortest));
-    let (steps, violated, timeline) = (path.steps(), subject.violated(path)?, subject.timeline(path));
+    let (steps, violated, timeline) = (path.steps(), instance.violated(path)?, instance.timeline(path));
     let verdict = timeline.as_ref().zip(property).and_then(|(timeline, property)| timeline.verdict(property));
     let claim = violated.iter().find(|claim| property == Some(claim.id)).map(|claim| (claim.id, claim.statement));
     let mut text = match claim.or(verdict.map(|verdict| (verdict.id, verdict.statement))) {
         Some((id, statement)) => {
             let result = if is_shortest { "fails in" } else { "is violated in this run of" };
-            format!("{} \"{statement}\" {result} {}:\n", subject.property_title(id), counted(steps))
+            format!("{} \"{statement}\" {result} {}:\n", instance.property_title(id), counted(steps))
         }
-        None => format!("{} of {}:\n", counted(steps), subject.name()),
+        None => format!("{} of {}:\n", counted(steps), instance.name()),
     };
-    let mut lines = subject.narrate(path)?;
+    let mut lines = instance.narrate(path)?;
     match (&timeline, detail) {
         (Some(timeline), Detail::Full) => {
             let _ = writeln!(text, "      initial state:{}", indented(&timeline.frames[0].state, 8));
@@ -79,7 +79,7 @@ pub(crate) fn text(
         timeline.as_ref().map_or_else(|| violated.iter().map(|claim| (claim.id, steps)).collect(), first_violations);
     let also = if property.and_then(|id| others.shift_remove(id)).is_some() { " also" } else { "" };
     let sentence = |group: &[(&str, usize)]| {
-        let titles: Vec<_> = group.iter().map(|(id, _)| subject.property_title(id)).collect();
+        let titles: Vec<_> = group.iter().map(|(id, _)| instance.property_title(id)).collect();
         let place = if group[0].1 == steps { "The last state".to_owned() } else { format!("Step {}", group[0].1) };
         format!("{place}{also} violates {}.", titles.join(", "))
     };

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use fencepost_core::engine::path::{Indices, PathError};
 use fencepost_core::engine::protocol::{Aim, Goal};
-use fencepost_core::registry::{Registry, RenderError, Subject, UnknownName};
+use fencepost_core::registry::{ModelInstance, Registry, RenderError, UnknownName};
 use fencepost_fixtures::Document;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::Reader;
@@ -123,16 +123,16 @@ fn with_withdrawn_mutant(configuration: &str, header: &Header) -> String {
     configuration.to_owned() + &rule.unwrap_or_default()
 }
 
-/// Checks that a stored path is valid in `subject`, and that a counterexample still has its violation.
-pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), StoredError> {
-    let configuration = || subject.name().to_owned();
-    let violated = subject.violated(&source.path).map_err(|error| StoredError::Unfit {
+/// Checks that a stored path is valid in `instance`, and that a counterexample still has its violation.
+pub fn fits(file: &Path, instance: &dyn ModelInstance, source: &Source) -> Result<(), StoredError> {
+    let configuration = || instance.name().to_owned();
+    let violated = instance.violated(&source.path).map_err(|error| StoredError::Unfit {
         path: file.to_owned(),
         configuration: configuration(),
         source: error,
     })?;
     let is_earlier =
-        |property: &str| subject.timeline(&source.path).is_some_and(|timeline| timeline.verdict(property).is_some());
+        |property: &str| instance.timeline(&source.path).is_some_and(|timeline| timeline.verdict(property).is_some());
     match &source.property {
         Some(property) if !violated.iter().any(|claim| claim.id == property) && !is_earlier(property) => {
             Err(StoredError::NoViolation {
@@ -147,19 +147,19 @@ pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), S
 
 /// Returns any counterexample as a YAML trace, even one that `export` does not write. The trace id is derived from the
 /// configuration and the property.
-pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<String, RenderError> {
-    counterexample(subject.name(), subject, path, property)?
+pub fn yaml(instance: &dyn ModelInstance, path: &Indices, property: &str) -> Result<String, RenderError> {
+    counterexample(instance.name(), instance, path, property)?
         .to_yaml()
         .map_err(|error| RenderError::Trace(error.message))
 }
 
 /// The trace of a bug's shortest run. That of a bug in Kafka's history follows a release that has the bug.
 pub(crate) fn bug_yaml(named: &NamedBug, shortest: &Violation, registry: &Registry) -> Result<String, RenderError> {
-    let Violation { subject, path, property } = named.traced(shortest, registry).map_err(RenderError::Trace)?;
+    let Violation { instance, path, property } = named.traced(shortest, registry).map_err(RenderError::Trace)?;
     let in_release = named.past().zip(named.release());
     let released = in_release.and_then(|(bug, _)| Some(format!("{}/{}", bug.protocol, bug.released_example.as_ref()?)));
-    let id = released.as_deref().unwrap_or(shortest.subject.name());
-    let mut trace = counterexample(id, subject.as_ref(), &path, property)?;
+    let id = released.as_deref().unwrap_or(shortest.instance.name());
+    let mut trace = counterexample(id, instance.as_ref(), &path, property)?;
     let header = trace.header_mut();
     if let Some((bug, release)) = in_release {
         header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
@@ -171,19 +171,24 @@ pub(crate) fn bug_yaml(named: &NamedBug, shortest: &Violation, registry: &Regist
 }
 
 /// The trace's id derives from the configuration `named`.
-fn counterexample(named: &str, subject: &dyn Subject, path: &Indices, property: &str) -> Result<Document, RenderError> {
+fn counterexample(
+    named: &str,
+    instance: &dyn ModelInstance,
+    path: &Indices,
+    property: &str,
+) -> Result<Document, RenderError> {
     let name = fencepost_core::registry::names::trace_id_prefix(named);
     let id =
         format!("{name}/{}", property.to_lowercase().replace('\'', "-prime")).parse().map_err(RenderError::Trace)?;
-    let claim = subject.properties().into_iter().find(|claim| claim.id == property);
+    let claim = instance.properties().into_iter().find(|claim| claim.id == property);
     let Some(claim) = claim else { return Err(RenderError::Trace(format!("there is no property {property}"))) };
     let goal = Goal {
         id,
         title: format!("Counterexample to: {}", claim.statement),
-        configuration: subject.name().to_owned(),
+        configuration: instance.name().to_owned(),
         aim: Aim::Violation(claim.id),
         rests_on: Vec::new(),
         twin: None,
     };
-    traces::of(subject).trace(&goal, path)
+    traces::of(instance).trace(&goal, path)
 }

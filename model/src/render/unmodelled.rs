@@ -66,7 +66,7 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
         let mutants = entry.shipped.map(|shipped| (shipped.mutants)()).unwrap_or_default();
         for (mutant, summary) in mutants.iter().filter(|(_, summary)| cites(summary, &id)) {
             out += &paragraph(&format!("The mutant {mutant} of {}: {summary}", entry.name));
-            let shown = entry.subjects.iter().find(|one| Name::of(one.name()).mutant == Some(mutant));
+            let shown = entry.instances.iter().find(|one| Name::of(one.name()).mutant == Some(mutant));
             out.extend(shown.map(|one| format!("    {} show {}\n", program(), one.name())));
         }
     }

@@ -120,14 +120,14 @@ pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         ));
     }
     let with = |kind: &str, has: &dyn Fn(Name<'_>) -> bool| {
-        let example = registry.subjects().find(|subject| has(Name::of(subject.name())))?.name();
+        let example = registry.instances().find(|instance| has(Name::of(instance.name())))?.name();
         Some(format!("`{word}` is only {kind}. Give a configuration's full name, such as {example}"))
     };
     let of_property = || {
         let protocol = registry
             .protocols
             .iter()
-            .find(|entry| entry.subjects.iter().take(1).any(|one| one.find_property(word).is_ok()))?;
+            .find(|entry| entry.instances.iter().take(1).any(|one| one.find_property(word).is_ok()))?;
         Some(format!(
             "`{word}` is a property of {}. Name a configuration or a KIP, and give it to `show` as --violates {word}",
             protocol.name

@@ -1,7 +1,7 @@
 //! The cell of a table that `--violates` and `--column` select in `show` and `explore`.
 
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
@@ -30,7 +30,7 @@ pub(crate) fn configuration(
         return Ok(Some(design));
     };
     let name_of =
-        |table: usize, column| kip.tables[table].column(column).expect("a KIP has it").subject.name().to_owned();
+        |table: usize, column| kip.tables[table].column(column).expect("a KIP has it").instance.name().to_owned();
     if let (None, Some(column)) = (violates, column) {
         let design = name_of(0, column);
         warn(&format!("--column {column} of {} is {design}", kip.name));
@@ -38,9 +38,9 @@ pub(crate) fn configuration(
     }
     let mut rows = Vec::new();
     let rows_of = |table: usize| kip.tables[table].wording.into_iter().flat_map(|wording| &wording.properties);
-    for (table, subject) in kip.tables.iter().map(|table| &table.before().subject).enumerate() {
-        let index = violates.and_then(|property| subject.find_property(property).ok());
-        let is_row = |index: &usize| rows_of(table).any(|row| subject.find_property(row) == Ok(*index));
+    for (table, instance) in kip.tables.iter().map(|table| &table.before().instance).enumerate() {
+        let index = violates.and_then(|property| instance.find_property(property).ok());
+        let is_row = |index: &usize| rows_of(table).any(|row| instance.find_property(row) == Ok(*index));
         rows.extend(index.map(|index| (!is_row(&index), table, index)));
     }
     let found = rows.into_iter().min();
@@ -56,8 +56,8 @@ pub(crate) fn configuration(
     let changes = overrides.applied_to(Question::default(), None);
     let fails = |column: &Column| {
         let question = Question::parse(&name_of(table, *column)).map(|own| overrides.applied_to(own, None));
-        question.and_then(|question| registry.customize(&question)).is_ok_and(|custom| {
-            let (counted, _) = Search::start(limits).count(custom.subject.as_ref(), Some(property));
+        question.and_then(|question| registry.configure(&question)).is_ok_and(|config| {
+            let (counted, _) = Search::start(limits).count(config.instance.as_ref(), Some(property));
             counted.cut.is_some() || counted.failed >> property & 1 == 1
         })
     };
@@ -76,6 +76,6 @@ fn of_bug(name: &str, column: Column, registry: &Registry) -> Result<String, Cli
     let bug = bug.ok_or(CliError::Usage("--column needs the name of a KIP, a Jira issue or a finding"))?;
     let tables = Comparison::of_bug(bug, name, &Question::default(), registry)?.tables;
     let why = if column == Column::With { "no rule of its model fixes it" } else { "that model lacks its bounds" };
-    let design = tables[0].column(column).map(|custom| custom.subject.name().to_owned());
+    let design = tables[0].column(column).map(|config| config.instance.name().to_owned());
     design.ok_or_else(|| CliError::Invalid(format!("{name} has no column `{column}`: {why}")))
 }

@@ -2,7 +2,7 @@
 
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use indexmap::IndexSet;
 
 use crate::cause::{Case, Diagnosis, Length};
@@ -18,14 +18,14 @@ const MOST_STATES: u64 = 1_000_000;
 /// A file keeps its expectations. A built-in configuration expects those violations of its row that have known causes.
 /// Also returns the names of all causes that were found for those, even if the file cannot have them.
 pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<String>) {
-    let (subject, mut expected) = (check.custom.subject.as_ref(), check.expected.clone());
+    let (instance, mut expected) = (check.config.instance.as_ref(), check.expected.clone());
     let mut all: Vec<_> = expected.causes.values().flatten().cloned().collect();
-    let Ok(question) = Question::parse(subject.name()) else { return (expected, all) };
+    let Ok(question) = Question::parse(instance.name()) else { return (expected, all) };
     let diagnoser = Story::diagnoser(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
-    let matrix = Matrix::embedded(check.custom.model());
-    let row = matrix.row(check.custom.row_name()).filter(|_| check.file.is_none());
-    for (index, property) in subject.properties().iter().enumerate() {
+    let matrix = Matrix::embedded(check.config.model());
+    let row = matrix.row(check.config.row_name()).filter(|_| check.file.is_none());
+    for (index, property) in instance.properties().iter().enumerate() {
         let is_asked = expected.verdicts.get(&index).is_some_and(|verdict| verdict.is_failure());
         let is_recorded = row.is_some_and(|row| row.fails.contains_key(property.id));
         if !(is_asked || is_recorded) || expected.causes.contains_key(&index) {
@@ -43,7 +43,7 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
             all.extend(found.iter().map(|(one, _)| one.name_in_file().unwrap_or_else(|| one.name())));
             expected.verdicts.entry(index).or_insert(ExpectedVerdict::Fails);
         }
-        let title = subject.property_title(property.id);
+        let title = instance.property_title(property.id);
         match (cut, names.filter(|_| is_named)) {
             (Some(cut), _) if !expected.verdicts.contains_key(&index) => warn(&format!(
                 "the search for {title} was cut short ({cut}), so the file does not expect it to fail, and its full check will fail"

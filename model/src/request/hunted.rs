@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::Release;
 use fencepost_fixtures::program::printable;
@@ -105,10 +105,10 @@ impl Hunted {
 
     /// A file's other bounds are small so that its search ends. As pins, they would only hide violations.
     fn of_file(check: &OwnCheck, registry: &Registry) -> Result<Self, CliError> {
-        let OwnCheck { given, custom, file, .. } = check;
+        let OwnCheck { given, config, file, .. } = check;
         let (variant, bounds) = given.base.rsplit_once('/').unwrap_or((&given.base, ""));
         let mut hunted = Self::named(variant, registry)?;
-        let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+        let is_setting = |name: &str| config.bounds.iter().any(|key| key.has_kafka_name(name));
         let settings: Vec<_> = given.bounds.iter().filter(|(name, _)| is_setting(name)).cloned().collect();
         hunted.label.design += &(flags("set", &settings) + &flags("rule", &own_rules(given, registry)));
         hunted.label.name = file.iter().map(|file| printable(&file.display().to_string())).collect();
@@ -118,10 +118,10 @@ impl Hunted {
         hunted.untested.clone_from(&check.expected.untested);
         hunted.refuses_losses = given.unconditional;
 
-        let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
+        let start = registry.configure(&Question { base: given.base.clone(), ..Question::default() })?;
         let is_changed = |name: &str, value: &_| start.bound(name).as_ref() != Some(value);
         // If the file has a key under two names, only the last one counts.
-        let keys = custom.bounds.iter().filter(|key| {
+        let keys = config.bounds.iter().filter(|key| {
             let in_rules = given.rules.iter().filter(|(name, _)| key.has_kafka_name(name));
             let last = given.bounds.iter().filter(|(name, _)| key.is_named(name)).chain(in_rules).next_back();
             last.is_some_and(|(name, _)| !is_setting(name))
@@ -134,7 +134,7 @@ impl Hunted {
             8,
             "other keys",
         ));
-        ignored.extend((custom.subject.walks() != start.subject.walks()).then(|| "`walks`".to_owned()));
+        ignored.extend((config.instance.walks() != start.instance.walks()).then(|| "`walks`".to_owned()));
         let hints =
             keys.iter().filter_map(|key| Some(format!(" To keep `{}`, write `{}`.", key.name, key.kafka_name?.0)));
         let sentence =
@@ -158,17 +158,17 @@ impl Hunted {
     }
 
     /// The design without its pins.
-    fn general(&self, registry: &Registry) -> Result<Custom, CliError> {
+    fn general(&self, registry: &Registry) -> Result<ResolvedConfig, CliError> {
         let Question { base, rules, .. } = self.question.clone();
-        let general = registry.customize(&Question { base: base.clone(), ..Question::default() })?;
+        let general = registry.configure(&Question { base: base.clone(), ..Question::default() })?;
         // A pin among the rules may be valid only in a larger size.
         let is_rule = |(name, _): &(String, String)| !general.bounds.iter().any(|key| key.has_kafka_name(name));
         let rules = rules.into_iter().filter(is_rule).collect();
-        Ok(registry.customize(&Question { base, rules, ..Question::default() })?)
+        Ok(registry.configure(&Question { base, rules, ..Question::default() })?)
     }
 
     /// The value of each pinned key.
-    fn pins(&self, general: &Custom) -> Vec<(String, String)> {
+    fn pins(&self, general: &ResolvedConfig) -> Vec<(String, String)> {
         let Question { bounds, rules, .. } = &self.question;
         let pin = |key: &fencepost_core::engine::keys::About| {
             let in_rules = rules.iter().rfind(|(name, _)| key.has_kafka_name(name));

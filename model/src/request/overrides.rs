@@ -7,7 +7,7 @@ use clap::{Arg, Args};
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question, key_and_value};
+use fencepost_core::registry::config::{Question, ResolvedConfig, key_and_value};
 use fencepost_core::registry::release::fixes;
 use fencepost_fixtures::variants::design::{Fix, harm_of};
 
@@ -73,7 +73,7 @@ impl Overrides {
 
     /// False if the configuration with this name is the same with the flags.
     pub(crate) fn change(&self, name: &str, walks: Option<Walks>, registry: &Registry) -> bool {
-        let full_name = |question: &Question| Some(registry.customize(question).ok()?.subject.name().to_owned());
+        let full_name = |question: &Question| Some(registry.configure(question).ok()?.instance.name().to_owned());
         Question::parse(name).ok().is_none_or(|own| full_name(&own) != full_name(&self.applied_to(own.clone(), walks)))
     }
 
@@ -88,38 +88,38 @@ impl Overrides {
         let mut checks = Vec::new();
         for name in names {
             let given = self.applied_to(question_named(name, registry)?, walks);
-            let custom = registry.customize(&given).map_err(|error| with_meant_keys(error, &given, registry))?;
-            warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &custom);
+            let config = registry.configure(&given).map_err(|error| with_meant_keys(error, &given, registry))?;
+            warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &config);
             warn_of_idle_rules(&self.rule, &question_named(name, registry)?, registry);
-            let is_renamed = name.split(':').next() != custom.subject.name().split(':').next();
+            let is_renamed = name.split(':').next() != config.instance.name().split(':').next();
             checks.push(OwnCheck {
                 expected: Expected::default(),
                 file: None,
                 title: None,
-                asked: is_renamed.then(|| asked(name, &custom, registry)),
+                asked: is_renamed.then(|| asked(name, &config, registry)),
                 design: wording::with_changes(name, self.changes()),
                 note: wording::meaning_of(name, registry),
                 story: None,
                 arguments: String::new(),
-                custom,
+                config,
                 given,
             });
         }
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
             let file = question_files::read(path)?;
             let check = self.applied_to_file(&file, path, walks, registry)?;
-            for warning in file.warnings(&check.custom, registry) {
+            for warning in file.warnings(&check.config, registry) {
                 warn(&format!("{}: {warning}", path.display()));
             }
-            warn_of_conflicts(&self.set, &check.custom);
+            warn_of_conflicts(&self.set, &check.config);
             checks.push(check);
         }
         for check in &mut checks {
             if self.timing.is_some() && check.story.is_none() {
                 return Err(CliError::Usage("--timing needs a story, which is a question file with `steps`"));
             }
-            let idle = without_effect(&check.custom, &|key| check.changes(key));
-            check.custom.warnings.extend(idle);
+            let idle = without_effect(&check.config, &|key| check.changes(key));
+            check.config.warnings.extend(idle);
         }
         Ok(checks)
     }
@@ -134,9 +134,9 @@ impl Overrides {
         let in_file = |error| CliError::in_file(path, error);
         let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
         let built = file.build(given.clone(), self.timing, registry);
-        let (story, custom) = built.map_err(|error| in_file(with_meant_keys(error, &given, registry)))?;
-        let expected = file.expected(&custom, registry).map_err(in_file)?;
-        let asked = story.is_none().then(|| asked(&file.configuration, &custom, registry));
+        let (story, config) = built.map_err(|error| in_file(with_meant_keys(error, &given, registry)))?;
+        let expected = file.expected(&config, registry).map_err(in_file)?;
+        let asked = story.is_none().then(|| asked(&file.configuration, &config, registry));
         // Another command cannot read a pipe again, and takes no --walks.
         let can_repeat = story.is_some() || path.is_file() && walks.is_none();
         Ok(OwnCheck {
@@ -144,11 +144,11 @@ impl Overrides {
             file: Some(path.to_owned()),
             title: file.title(),
             asked,
-            design: wording::design(&given, &custom, &self.set, registry),
+            design: wording::design(&given, &config, &self.set, registry),
             note: wording::meaning_of(&file.configuration, registry),
             story,
             arguments: if can_repeat { self.after(&path.display().to_string()) } else { String::new() },
-            custom,
+            config,
             given,
         })
     }
@@ -182,7 +182,7 @@ impl Overrides {
             return Ok(None);
         }
         let mut check = self.only(given, registry)?;
-        self.resolved.get_or_init(|| (check.custom.subject.name().to_owned(), check.title.clone()));
+        self.resolved.get_or_init(|| (check.config.instance.name().to_owned(), check.title.clone()));
         Ok(check.story.take().map(|story| (check, story)))
     }
 
@@ -197,23 +197,23 @@ impl Overrides {
         let Ok([check]) = <[_; 1]>::try_from(self.checks(names.as_slice(), None, registry)?) else {
             return Err(CliError::Usage("give exactly one configuration: a name, or --config FILE"));
         };
-        let blocked = blocked_faults(&check.custom, &|key| check.changes(key));
-        check.custom.warnings.iter().chain(&blocked).chain(&check.custom.assumptions).for_each(|one| warn(one));
+        let blocked = blocked_faults(&check.config, &|key| check.changes(key));
+        check.config.warnings.iter().chain(&blocked).chain(&check.config.assumptions).for_each(|one| warn(one));
         Ok(check)
     }
 
     /// The full name of the one configuration that `given` and the flags describe. Without flags it is `given`.
     pub(crate) fn name(&self, given: &str, registry: &Registry) -> Result<String, CliError> {
         if self.is_empty() && !given.contains(':') {
-            let custom = Question::parse(given).and_then(|question| registry.customize(&question));
-            custom.ok().and_then(|custom| custom.assumptions).inspect(|assumptions| warn(assumptions));
+            let config = Question::parse(given).and_then(|question| registry.configure(&question));
+            config.ok().and_then(|config| config.assumptions).inspect(|assumptions| warn(assumptions));
             return Ok(given.to_owned());
         }
         if let Some((name, _)) = self.resolved.get() {
             return Ok(name.clone());
         }
         match self.only(given, registry)? {
-            OwnCheck { story: None, custom, .. } => Ok(custom.subject.name().to_owned()),
+            OwnCheck { story: None, config, .. } => Ok(config.instance.name().to_owned()),
             _ => Err(CliError::Usage("this command cannot follow the `steps` of a story; use check, show or explore")),
         }
     }
@@ -236,8 +236,8 @@ pub(crate) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliE
 }
 
 /// Warns about each bound that a later one replaces with another value.
-pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], custom: &Custom) {
-    for key in &custom.bounds {
+pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], config: &ResolvedConfig) {
+    for key in &config.bounds {
         let mut given = bounds.iter().filter(|(name, _)| key.is_named(name));
         let Some((last, wins)) = given.next_back() else { continue };
         for (name, value) in given.filter(|(name, value)| key.translated(name, value) != key.translated(last, wins)) {
@@ -248,7 +248,7 @@ pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], custom: &Custom) {
 
 /// Warns of each rule that `question` already has with that value. The registry does the same for the name of a fix.
 pub(crate) fn warn_of_idle_rules(rules: &[(String, String)], question: &Question, registry: &Registry) {
-    let Ok(own) = registry.customize(question) else { return };
+    let Ok(own) = registry.configure(question) else { return };
     let is_own =
         |(name, value): &&(String, String)| own.rules.iter().any(|key| key.name == *name && text(&key.value) == *value);
     // After another rule, this one can restore the value.
@@ -258,15 +258,15 @@ pub(crate) fn warn_of_idle_rules(rules: &[(String, String)], question: &Question
 }
 
 /// The configuration under the name that the user typed, and the keys in which the question differs from it.
-fn asked(name: &str, custom: &Custom, registry: &Registry) -> String {
+fn asked(name: &str, config: &ResolvedConfig, registry: &Registry) -> String {
     let typed = name.split(':').next().unwrap_or(name);
     let base = question_named(typed, registry).unwrap_or_default().base;
-    let start = registry.customize(&Question { base: base.clone(), ..Question::default() }).ok();
-    let bounds = custom
+    let start = registry.configure(&Question { base: base.clone(), ..Question::default() }).ok();
+    let bounds = config
         .bounds
         .iter()
         .filter(|key| start.as_ref().is_none_or(|start| start.bound(&key.name).as_ref() != Some(&key.value)));
-    let changes = bounds.map(|key| (key.name.clone(), text(&key.value))).chain(custom.changed_rules.clone());
+    let changes = bounds.map(|key| (key.name.clone(), text(&key.value))).chain(config.changed_rules.clone());
     let changes: Vec<_> = changes.map(|(key, value)| format!("{key}={value}")).collect();
     let name = if typed == base { base } else { format!("{typed} ({base})") };
     if changes.is_empty() { name } else { format!("{name} with {}", changes.join(" ")) }

@@ -3,8 +3,8 @@
 use clap::Args;
 use fencepost_core::engine::keys::{About, text};
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::custom::Question;
-use fencepost_core::registry::{Registry, RenderError, Subject};
+use fencepost_core::registry::config::Question;
+use fencepost_core::registry::{ModelInstance, Registry, RenderError};
 use serde_json::Value;
 
 use crate::error::CliError;
@@ -36,25 +36,25 @@ impl OwnSteps {
     pub(crate) fn after(
         &self,
         start: &Indices,
-        subject: &dyn Subject,
+        instance: &dyn ModelInstance,
         registry: &Registry,
     ) -> Result<Indices, CliError> {
         let mut path = self.path.as_ref().unwrap_or(start).clone();
-        subject.violated(&path).map_err(RenderError::Path)?;
+        instance.violated(&path).map_err(RenderError::Path)?;
         for words in &self.steps {
-            path.0.push(choose(subject, &path, words, registry)?);
+            path.0.push(choose(instance, &path, words, registry)?);
         }
         Ok(path)
     }
 }
 
 /// Returns the index of the one action after `path` that `words` describe.
-fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registry) -> Result<usize, CliError> {
-    let (actions, step) = (next_actions(subject, path)?, path.steps() + 1);
+fn choose(instance: &dyn ModelInstance, path: &Indices, words: &str, registry: &Registry) -> Result<usize, CliError> {
+    let (actions, step) = (next_actions(instance, path)?, path.steps() + 1);
     // The explorer and `show` word a delivery differently, and a user can copy from either.
     let wordings = |(index, action): &(usize, String)| {
         let mut all = vec![normalized(action)];
-        if let Some(timeline) = subject.timeline(&Indices([&path.0[..], &[*index]].concat())) {
+        if let Some(timeline) = instance.timeline(&Indices([&path.0[..], &[*index]].concat())) {
             all.extend([normalized(&timeline.frames[step].action), normalized(&timeline.headline(step))]);
         }
         all
@@ -80,18 +80,18 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registr
         _ => format!("matches {} actions. Add words, or give the number:{}", matching.len(), listed(&matching)),
     };
     let advice = || {
-        let bounds = allowing_bounds(subject, path, &wanted, registry)
+        let bounds = allowing_bounds(instance, path, &wanted, registry)
             .map(|flags| format!("\nIt needs other bounds: add{flags}"));
-        bounds.or_else(|| Some(format!("\nNote that {}.", subject.limit_after(path)?)))
+        bounds.or_else(|| Some(format!("\nNote that {}.", instance.limit_after(path)?)))
     };
     let advice = if matching.is_empty() && wanted.parse::<usize>().is_err() { advice() } else { None };
     Err(CliError::Invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))
 }
 
 /// The flags for one or two bounds with which the same steps run, and an action with these words can follow.
-fn allowing_bounds(subject: &dyn Subject, path: &Indices, wanted: &str, registry: &Registry) -> Option<String> {
-    let (question, script) = (Question::parse(subject.name()).ok()?, subject.script(path));
-    let keys = registry.customize(&question).ok()?.bounds;
+fn allowing_bounds(instance: &dyn ModelInstance, path: &Indices, wanted: &str, registry: &Registry) -> Option<String> {
+    let (question, script) = (Question::parse(instance.name()).ok()?, instance.script(path));
+    let keys = registry.configure(&question).ok()?.bounds;
     let raised: Vec<_> =
         keys.iter().flat_map(|key| wider(key).into_iter().map(|value| (key.name.clone(), value))).collect();
     let singles = raised.iter().map(|one| vec![one.clone()]);
@@ -100,7 +100,7 @@ fn allowing_bounds(subject: &dyn Subject, path: &Indices, wanted: &str, registry
         pairs.map(|both| both.map(|index| raised[index].clone()).to_vec()).filter(|both| both[0].0 != both[1].0);
     singles.chain(pairs).find_map(|changes| {
         let bounds = [&question.bounds[..], &changes].concat();
-        let other = registry.customize(&Question { bounds, ..question.clone() }).ok()?.subject;
+        let other = registry.configure(&Question { bounds, ..question.clone() }).ok()?.instance;
         let repeated = Some(other.replayed(&script)).filter(|own| own.steps() == path.steps())?;
         let actions = other.next_actions(&repeated).ok()?;
         actions.iter().find(|action| has_phrase(&format!("the {}", normalized(action)), wanted))?;

@@ -2,7 +2,7 @@
 
 use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::{Registry, matches};
 use indexmap::IndexSet;
 
@@ -79,7 +79,7 @@ impl Request<'_> {
             plan.add_comparison(comparison, has_tables, registry);
         }
         assumptions.extend(
-            plan.jobs.iter().filter(|job| job.is_judged()).filter_map(|job| job.custom.as_ref()?.assumptions.clone()),
+            plan.jobs.iter().filter(|job| job.is_judged()).filter_map(|job| job.config.as_ref()?.assumptions.clone()),
         );
         plan.jobs.sort_by_key(|job| job.expects);
         Ok(Plan { assumptions: assumptions.into_iter().collect(), ..plan })
@@ -122,7 +122,7 @@ impl Request<'_> {
                 found.push(Comparison::of_bug(bug, name, &changes, registry)?);
             }
         }
-        let identity = |one: &Comparison| (one.name.clone(), one.tables[0].before().subject.name().to_owned());
+        let identity = |one: &Comparison| (one.name.clone(), one.tables[0].before().instance.name().to_owned());
         found.retain(|new| sorted.comparisons.iter().all(|known| identity(known) != identity(new)));
         sorted.comparisons.extend(found);
         Ok(())
@@ -148,12 +148,12 @@ impl Request<'_> {
         }
         for argument in arguments {
             // `select` would look for similar names, which takes longer than many a check.
-            if is_name(&argument) && !registry.subjects().any(|subject| matches(&argument, subject.name())) {
+            if is_name(&argument) && !registry.instances().any(|instance| matches(&argument, instance.name())) {
                 sorted.names.push(argument);
                 continue;
             }
             registry.select(std::slice::from_ref(&argument)).map_err(CheckError::from)?;
-            let is_row = registry.subjects().any(|subject| subject.name() == argument);
+            let is_row = registry.instances().any(|instance| instance.name() == argument);
             // A flag that changes nothing leaves a configuration its expected verdicts.
             let is_idle =
                 || is_row && self.printed != Printed::File && !self.overrides.change(&argument, self.walks, registry);
@@ -168,10 +168,10 @@ impl Request<'_> {
 }
 
 /// The baseline of a question with a rule, within the same bounds. It keeps the settings if the bounds need them.
-fn baseline(OwnCheck { given, custom, story, .. }: &OwnCheck, registry: &Registry) -> Option<Custom> {
-    let without = Some(baseline_of(given, custom)).filter(|_| !custom.changed_rules.is_empty())?;
+fn baseline(OwnCheck { given, config, story, .. }: &OwnCheck, registry: &Registry) -> Option<ResolvedConfig> {
+    let without = Some(baseline_of(given, config)).filter(|_| !config.changed_rules.is_empty())?;
     let questions = [without.clone(), Question { bounds: given.bounds.clone(), ..without }].into_iter();
     let mut questions =
         questions.map(|question| story.as_ref().map(|story| story.in_bounds(&question)).unwrap_or(question));
-    questions.find_map(|question| registry.customize(&question).ok())
+    questions.find_map(|question| registry.configure(&question).ok())
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::{Registry, RenderError, Subject};
+use fencepost_core::registry::{ModelInstance, Registry, RenderError};
 
 use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;
@@ -21,7 +21,7 @@ use crate::story::{Story, Told};
 use crate::terminal::warn;
 
 pub(crate) struct Scenario {
-    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) instance: Arc<dyn ModelInstance>,
     pub(crate) path: Indices,
     /// The id of the violated property to explain.
     pub(crate) property: Option<&'static str>,
@@ -54,16 +54,16 @@ impl Scenario {
         let Request { violates, steps, .. } = request;
         // `--path` replaces the steps so far, and `--step` continues them.
         if steps.has_path() {
-            scenario = Self::new(scenario.subject, Indices(vec![0]));
+            scenario = Self::new(scenario.instance, Indices(vec![0]));
         }
-        let subject = scenario.subject.as_ref();
+        let instance = scenario.instance.as_ref();
         if scenario.problem.is_none() && !steps.is_empty() {
-            scenario.path = steps.after(&scenario.path, subject, registry)?;
+            scenario.path = steps.after(&scenario.path, instance, registry)?;
             scenario.notes.clear();
         }
         let wanted =
-            violates.map(|name| subject.find_property(name)).transpose()?.map(|index| subject.properties()[index].id);
-        scenario.property = main_violation(subject, &scenario.path, wanted.or(scenario.property));
+            violates.map(|name| instance.find_property(name)).transpose()?.map(|index| instance.properties()[index].id);
+        scenario.property = main_violation(instance, &scenario.path, wanted.or(scenario.property));
         Ok(Some(scenario))
     }
 
@@ -87,9 +87,9 @@ impl Scenario {
         Ok(Some(Self::new(selection::configuration(name, overrides, registry)?, Indices(vec![0]))))
     }
 
-    pub(crate) fn new(subject: Arc<dyn Subject>, path: Indices) -> Self {
+    pub(crate) fn new(instance: Arc<dyn ModelInstance>, path: Indices) -> Self {
         let (property, title, headings, notes, problem, story) = Default::default();
-        Self { subject, path, property, title, headings, notes, problem, problem_code: 1, story }
+        Self { instance, path, property, title, headings, notes, problem, problem_code: 1, story }
     }
 
     pub(crate) fn of_story(
@@ -98,9 +98,9 @@ impl Scenario {
         violates: Option<&str>,
         search: &Search,
     ) -> Result<Self, CliError> {
-        let (subject, properties) = (&check.custom.subject, check.custom.subject.properties());
-        let wanted = violates.map(|name| subject.find_property(name)).transpose()?;
-        let Told { played, impossible, limit, stall, warnings } = story.tell(subject.as_ref(), &search.limits);
+        let (instance, properties) = (&check.config.instance, check.config.instance.properties());
+        let wanted = violates.map(|name| instance.find_property(name)).transpose()?;
+        let Told { played, impossible, limit, stall, warnings } = story.tell(instance.as_ref(), &search.limits);
         for warning in warnings.into_iter().chain(stall) {
             warn(&warning);
         }
@@ -108,21 +108,21 @@ impl Scenario {
         if let Some(cut) = played.counted.cut.filter(|_| !is_found) {
             return Err(CliError::Undecided {
                 property: "the story".to_owned(),
-                configuration: subject.name().to_owned(),
+                configuration: instance.name().to_owned(),
                 cut,
             });
         }
         let worst = played.violations.iter().min_by_key(|(index, _)| {
-            (Some(**index) != wanted, harm_rank(check.custom.model(), properties[**index].id))
+            (Some(**index) != wanted, harm_rank(check.config.model(), properties[**index].id))
         });
         let run = worst.map_or(&played.calm, |(_, run)| run);
-        let mut scenario = Self::new(Arc::clone(subject), run.path.clone());
+        let mut scenario = Self::new(Arc::clone(instance), run.path.clone());
         (scenario.title, scenario.headings) = (story.title.clone(), story.headings(run));
         scenario.property = worst.map(|(index, _)| properties[*index].id);
-        let shown = subject.timeline(&run.path).expect("the search found this path");
+        let shown = instance.timeline(&run.path).expect("the search found this path");
         let others =
             played.violations.keys().map(|index| properties[*index].id).filter(|id| shown.verdict(id).is_none());
-        let others = others.map(|id| subject.property_name(id)).collect::<Vec<_>>().join(", ");
+        let others = others.map(|id| instance.property_name(id)).collect::<Vec<_>>().join(", ");
         if !others.is_empty() {
             scenario.notes.push(format!("Other runs of the story violate {others}. Add --violates to see one."));
         }
@@ -154,25 +154,30 @@ impl Scenario {
     }
 
     pub(crate) fn cause(&self, registry: &Registry) -> Option<Diagnosis> {
-        Story::diagnoser(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
+        Story::diagnoser(self.story.as_ref(), registry).diagnose_path(
+            self.instance.as_ref(),
+            &self.path,
+            self.property?,
+        )
     }
 
     pub(crate) fn saved(&self, cause: Option<&Diagnosis>, registry: &Registry) -> Result<Saved, RenderError> {
         let cause = cause.and_then(Diagnosis::known);
-        let Self { subject, path, property, title, .. } = self;
-        Chosen { subject: subject.as_ref(), path, property: *property, title: title.as_deref() }.saved(cause, registry)
+        let Self { instance, path, property, title, .. } = self;
+        Chosen { instance: instance.as_ref(), path, property: *property, title: title.as_deref() }
+            .saved(cause, registry)
     }
 
     /// Repeats a trace's actions under the user's rules and bounds, as far as they exist there.
     fn of_trace(trace: Selection, overrides: &Overrides, registry: &Registry) -> Result<Self, CliError> {
-        let (own, path) = (trace.subject, trace.path.expect("a trace has a path"));
+        let (own, path) = (trace.instance, trace.path.expect("a trace has a path"));
         let property = own.properties().iter().map(|one| one.id).find(|id| trace.property.as_deref() == Some(id));
         if overrides.is_empty() {
             return Ok(Self { property, ..Self::new(own, path) });
         }
-        let subject = registry.resolve(&overrides.name(own.name(), registry)?)?;
-        let repeated = subject.replayed(&own.script(&path));
-        let (step, next) = (repeated.steps() + 1, scenario::next_actions(subject.as_ref(), &repeated)?);
+        let instance = registry.resolve(&overrides.name(own.name(), registry)?)?;
+        let repeated = instance.replayed(&own.script(&path));
+        let (step, next) = (repeated.steps() + 1, scenario::next_actions(instance.as_ref(), &repeated)?);
         let problem = own.timeline(&path).filter(|_| step <= path.steps()).map(|story| {
             let instead = if next.is_empty() {
                 "Nothing else can.".to_owned()
@@ -184,22 +189,28 @@ impl Scenario {
                 story.frames[step].action
             )
         });
-        Ok(Self { property, problem, ..Self::new(subject, repeated) })
+        Ok(Self { property, problem, ..Self::new(instance, repeated) })
     }
 
     /// The page that explains the violation, if there is one.
     pub(crate) fn page(&self, registry: &Registry) -> Option<Counterexample> {
         let (id, cause) = (self.property?, self.cause(registry));
         let saved = self.saved(cause.as_ref(), registry);
-        let entry = Counterexample::of_steps(&self.subject, &self.path, id, self.title.as_deref(), cause);
+        let entry = Counterexample::of_steps(&self.instance, &self.path, id, self.title.as_deref(), cause);
         Some(entry.chosen(saved, self.headings.clone(), self.all_notes()))
     }
 
     /// The page of steps without a violation.
     pub(crate) fn plain_run(&self) -> PlainRun {
         let untitled = self.story.as_ref().map(|story| format!("A story of {}", story.protocol));
-        let results = [scenario::results(self.subject.as_ref(), &self.path), self.all_notes()].concat();
-        PlainRun::new(&self.subject, self.path.clone(), self.title.clone().or(untitled), self.headings.clone(), results)
+        let results = [scenario::results(self.instance.as_ref(), &self.path), self.all_notes()].concat();
+        PlainRun::new(
+            &self.instance,
+            self.path.clone(),
+            self.title.clone().or(untitled),
+            self.headings.clone(),
+            results,
+        )
     }
 
     fn all_notes(&self) -> Vec<String> {
@@ -208,11 +219,11 @@ impl Scenario {
 
     /// An error message if the user has named a property that these steps do not violate.
     pub(crate) fn lacks(&self, violates: Option<&str>) -> Option<String> {
-        let subject = self.subject.as_ref();
-        let id = subject.properties()[subject.find_property(violates?).ok()?].id;
+        let instance = self.instance.as_ref();
+        let id = instance.properties()[instance.find_property(violates?).ok()?].id;
         let results =
-            || [scenario::results(subject, &self.path), Vec::from_iter(self.problem.clone())].concat().join("\n");
+            || [scenario::results(instance, &self.path), Vec::from_iter(self.problem.clone())].concat().join("\n");
         (self.property != Some(id))
-            .then(|| format!("these steps do not violate {}\n{}", subject.property_title(id), results()))
+            .then(|| format!("these steps do not violate {}\n{}", instance.property_title(id), results()))
     }
 }

@@ -11,7 +11,7 @@ use fencepost_core::engine::protocol::Tier;
 use fencepost_core::engine::runs::{Counted, Order, Shortest};
 use fencepost_core::engine::survey::{Request, SearchResult};
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::{Registry, Subject, UnknownName};
+use fencepost_core::registry::{ModelInstance, Registry, UnknownName};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::{Document, corpus};
@@ -32,7 +32,7 @@ use crate::route::{BugRun, NamedBug, Proposal, bugs_named, release_of};
 use crate::terminal::warn;
 
 pub(crate) struct Selection {
-    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) instance: Arc<dyn ModelInstance>,
     /// The steps to show. `None` if only a configuration was named, or if `property` has no counterexample, in which
     /// case the reason has been printed.
     pub(crate) path: Option<Indices>,
@@ -58,12 +58,12 @@ impl Selection {
             return Self::of_run(&run, violates, overrides, search, registry);
         }
         let name = Proposal::named(name).map_or(name, |(_, proposal)| &proposal.configuration);
-        let subject = changed(name, overrides, registry)?;
+        let instance = changed(name, overrides, registry)?;
         // A finding keeps its property if keys follow its name.
         let finding = registry.finding(name.split(':').next().unwrap_or(name));
         match violates.or(finding.map(|finding| finding.properties[0])) {
-            Some(property) => Self::searched(subject, property, search),
-            None => Ok(Self { subject, path: None, property: None, is_searched: false }),
+            Some(property) => Self::searched(instance, property, search),
+            None => Ok(Self { instance, path: None, property: None, is_searched: false }),
         }
     }
 
@@ -75,28 +75,28 @@ impl Selection {
         search: &Search,
         registry: &Registry,
     ) -> Result<Self, CliError> {
-        let subject = changed(&run.configuration, overrides, registry)?;
-        let id = subject.properties()[subject.find_property(violates.unwrap_or(&run.property))?].id;
+        let instance = changed(&run.configuration, overrides, registry)?;
+        let id = instance.properties()[instance.find_property(violates.unwrap_or(&run.property))?].id;
         let is_asked = |path: &&Indices| {
             violates.is_none() && overrides.is_empty()
                 || id == run.property
-                    && run.is_in(subject.as_ref(), registry)
-                    && length::shortest(subject.as_ref(), id, registry) == Some(path.steps())
+                    && run.is_in(instance.as_ref(), registry)
+                    && length::shortest(instance.as_ref(), id, registry) == Some(path.steps())
         };
         // In an edited model, the stored path may lead elsewhere.
-        let is_valid = |path: &&Indices| subject.timeline(path).is_some_and(|timeline| timeline.verdict(id).is_some());
+        let is_valid = |path: &&Indices| instance.timeline(path).is_some_and(|timeline| timeline.verdict(id).is_some());
         match run.path.as_ref().filter(is_asked).filter(is_valid).cloned() {
-            Some(path) => Ok(Self { subject, path: Some(path), property: Some(id.to_owned()), is_searched: false }),
-            None => Self::searched(subject, id, search),
+            Some(path) => Ok(Self { instance, path: Some(path), property: Some(id.to_owned()), is_searched: false }),
+            None => Self::searched(instance, id, search),
         }
     }
 
-    fn searched(subject: Arc<dyn Subject>, property: &str, search: &Search) -> Result<Self, CliError> {
-        let index = subject.find_property(property)?;
-        let found = search.counterexample(subject.as_ref(), index)?;
-        let is_searched = subject.walks().is_none() && found.as_ref().is_some_and(|found| found.cut.is_none());
-        let property = Some(subject.properties()[index].id.to_owned());
-        Ok(Self { subject, path: found.and_then(|found| found.path), property, is_searched })
+    fn searched(instance: Arc<dyn ModelInstance>, property: &str, search: &Search) -> Result<Self, CliError> {
+        let index = instance.find_property(property)?;
+        let found = search.counterexample(instance.as_ref(), index)?;
+        let is_searched = instance.walks().is_none() && found.as_ref().is_some_and(|found| found.cut.is_none());
+        let property = Some(instance.properties()[index].id.to_owned());
+        Ok(Self { instance, path: found.and_then(|found| found.path), property, is_searched })
     }
 
     /// The length of the property's shortest violation, if that is known or quick to find.
@@ -104,7 +104,7 @@ impl Selection {
         if self.is_searched {
             return self.path.as_ref().map(Indices::steps);
         }
-        length::shortest(self.subject.as_ref(), self.property.as_ref()?, registry)
+        length::shortest(self.instance.as_ref(), self.property.as_ref()?, registry)
     }
 
     /// The path of a trace, in `configuration` or else in the trace's own.
@@ -115,13 +115,13 @@ impl Selection {
         registry: &Registry,
     ) -> Result<Self, CliError> {
         let source = trace::source_of(file, document.header())?;
-        let subject = registry
+        let instance = registry
             .resolve(configuration.unwrap_or(&source.configuration))
             .map_err(|error| CliError::in_file(file, error))?;
-        trace::fits(file, subject.as_ref(), &source)?;
+        trace::fits(file, instance.as_ref(), &source)?;
         if file.exists()
             && configuration.is_none()
-            && let Some(part) = first_edit(document, subject.as_ref(), &source.path)
+            && let Some(part) = first_edit(document, instance.as_ref(), &source.path)
         {
             warn(&format!(
                 "{0}: {part} was edited, or another version wrote it. This command follows only the path in `origin`. \
@@ -130,13 +130,13 @@ impl Selection {
             ));
         }
         let property =
-            source.property.or_else(|| main_violation(subject.as_ref(), &source.path, None).map(str::to_owned));
-        Ok(Self { subject, path: Some(source.path), property, is_searched: false })
+            source.property.or_else(|| main_violation(instance.as_ref(), &source.path, None).map(str::to_owned));
+        Ok(Self { instance, path: Some(source.path), property, is_searched: false })
     }
 }
 
 /// The model of a configuration, after the flags have changed it.
-fn changed(name: &str, overrides: &Overrides, registry: &Registry) -> Result<Arc<dyn Subject>, CliError> {
+fn changed(name: &str, overrides: &Overrides, registry: &Registry) -> Result<Arc<dyn ModelInstance>, CliError> {
     let configuration = overrides.name(name, registry)?;
     registry.resolve(&configuration).map_err(|error| misspelled(name, registry).unwrap_or_else(|| error.into()))
 }
@@ -146,7 +146,7 @@ pub(crate) fn configuration(
     name: &str,
     overrides: &Overrides,
     registry: &Registry,
-) -> Result<Arc<dyn Subject>, CliError> {
+) -> Result<Arc<dyn ModelInstance>, CliError> {
     let bug = modelled(name, known(name, registry), registry)?.into_iter().next();
     let proposed = || Some(Proposal::named(name)?.1.configuration.clone());
     let configuration = bug.map(|bug| bug.shortest.configuration).or_else(proposed);
@@ -237,7 +237,7 @@ fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
         .chain(designs.map(|(name, _)| name))
         .chain(corpus::ids().filter(registered))
         .map(str::to_owned);
-    let known = others.chain(registry.subjects().map(|subject| subject.name().to_owned()));
+    let known = others.chain(registry.instances().map(|instance| instance.name().to_owned()));
     let unknown = UnknownName::new("configuration, finding or trace", name, known);
     let is_configuration =
         name.contains(':') || unknown.nearest.first().is_some_and(|nearest| registry.find(nearest).is_ok());
@@ -245,9 +245,9 @@ fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
 }
 
 /// The default configurations of the protocols that list no counterexamples of their own.
-pub(crate) fn without_stored_results(registry: &Registry) -> Vec<Arc<dyn Subject>> {
+pub(crate) fn without_stored_results(registry: &Registry) -> Vec<Arc<dyn ModelInstance>> {
     let own = registry.protocols.iter().filter(|entry| entry.goals.is_empty() && entry.shipped.is_none());
-    own.flat_map(|entry| &entry.subjects).filter(|subject| subject.tier() == Tier::Smoke).cloned().collect()
+    own.flat_map(|entry| &entry.instances).filter(|instance| instance.tier() == Tier::Smoke).cloned().collect()
 }
 
 /// The limits and the progress display of a search for `show` or `explore`.
@@ -269,18 +269,22 @@ impl Search {
 
     /// Searches the configuration, or takes its random walks. With the index of a property, the search checks only that
     /// one, and ends at its violation. Only a search also returns a `SearchResult`, which holds the counterexample paths.
-    pub(crate) fn count(&self, subject: &dyn Subject, property: Option<usize>) -> (Counted, Option<SearchResult>) {
+    pub(crate) fn count(
+        &self,
+        instance: &dyn ModelInstance,
+        property: Option<usize>,
+    ) -> (Counted, Option<SearchResult>) {
         let only = property.map(|index| 1 << index);
         let request = Request {
             properties: only.unwrap_or(u64::MAX),
             stops_at: only.unwrap_or(0),
-            expects_violations: only.is_some() && release_of(subject) != Some(KafkaRelease::latest()),
+            expects_violations: only.is_some() && release_of(instance) != Some(KafkaRelease::latest()),
             strategy: Engine::Auto.strategy(None),
             walks: true,
             ..Request::new(&self.limits, &self.progress)
         };
-        let survey = subject.state_space().map(|space| space.survey(&request));
-        let sample = || subject.count(Order::DepthFirst, 1, &self.limits, &self.progress);
+        let survey = instance.state_space().map(|space| space.survey(&request));
+        let sample = || instance.count(Order::DepthFirst, 1, &self.limits, &self.progress);
         let counted = survey.as_ref().map_or_else(sample, SearchResult::counted);
         if survey.is_some()
             && counted.cut.is_some()
@@ -292,19 +296,24 @@ impl Search {
     }
 
     /// The shortest counterexample of a property that [`Self::count`] found violated.
-    pub(crate) fn shortest(&self, subject: &dyn Subject, survey: Option<&SearchResult>, property: usize) -> Shortest {
-        let again = || subject.shortest(property, &self.limits, &self.progress);
+    pub(crate) fn shortest(
+        &self,
+        instance: &dyn ModelInstance,
+        survey: Option<&SearchResult>,
+        property: usize,
+    ) -> Shortest {
+        let again = || instance.shortest(property, &self.limits, &self.progress);
         survey.map_or_else(again, |survey| survey.shortest(property))
     }
 
     /// Finds the shortest counterexample of the property with this index.
     ///
     /// Returns `None`, and prints the reason, if there is no counterexample but the property is not known to hold either.
-    fn counterexample(&self, subject: &dyn Subject, index: usize) -> Result<Option<Shortest>, CliError> {
-        let (id, configuration) = (subject.properties()[index].id, subject.name().to_owned());
-        let property = subject.property_title(id);
-        let (counted, survey) = self.count(subject, Some(index));
-        let found = (counted.failed >> index & 1 == 1).then(|| self.shortest(subject, survey.as_ref(), index));
+    fn counterexample(&self, instance: &dyn ModelInstance, index: usize) -> Result<Option<Shortest>, CliError> {
+        let (id, configuration) = (instance.properties()[index].id, instance.name().to_owned());
+        let property = instance.property_title(id);
+        let (counted, survey) = self.count(instance, Some(index));
+        let found = (counted.failed >> index & 1 == 1).then(|| self.shortest(instance, survey.as_ref(), index));
         if let Some(Shortest { path: Some(_), cut, .. }) = found {
             if let Some(cut) = cut {
                 warn(&format!("the search was cut short ({cut}). A random walk found these steps; fewer may suffice"));
@@ -314,7 +323,7 @@ impl Search {
         if let Some(cut) = found.and_then(|found| found.cut).or(counted.cut) {
             return Err(CliError::Undecided { property, configuration, cut });
         }
-        let rest = Unviolated::of(subject, &counted).expect("the run was not cut short");
+        let rest = Unviolated::of(instance, &counted).expect("the run was not cut short");
         rest.warnings(&|_| true).iter().for_each(|warning| warn(warning));
         let standing = rest.standing(id);
         let advice = match standing {

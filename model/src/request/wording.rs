@@ -2,7 +2,7 @@
 
 use fencepost_core::engine::keys::text;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::FIXED;
@@ -24,10 +24,15 @@ pub(crate) fn with_changes(name: &str, changes: impl Iterator<Item = String>) ->
 }
 
 /// The variant of a file, with its mutant, its rules, its keys with Kafka's names and the bounds of `flags`.
-pub(crate) fn design(given: &Question, custom: &Custom, flags: &[(String, String)], registry: &Registry) -> String {
+pub(crate) fn design(
+    given: &Question,
+    config: &ResolvedConfig,
+    flags: &[(String, String)],
+    registry: &Registry,
+) -> String {
     let Name { variant, mutant, .. } = Name::of(&given.base);
     // A variant such as `kafka-4.3` lacks the bugs that Kafka fixed after that release.
-    let is_release = Name::of(custom.subject.name()).variant.starts_with(|c: char| c.is_ascii_digit());
+    let is_release = Name::of(config.instance.name()).variant.starts_with(|c: char| c.is_ascii_digit());
     let is_whole =
         |release: &KafkaRelease| is_release || !variant.starts_with("kafka-") || *release == KafkaRelease::latest();
     let variant = match KafkaRelease::named(variant).filter(is_whole) {
@@ -37,7 +42,7 @@ pub(crate) fn design(given: &Question, custom: &Custom, flags: &[(String, String
         None => format!("the variant {variant}"),
     };
     let rules = own_rules(given, registry);
-    let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+    let is_setting = |name: &str| config.bounds.iter().any(|key| key.has_kafka_name(name));
     let settings = last_values(&given.bounds).filter(|pair| is_setting(&pair.0) || flags.contains(pair));
     let mutant = mutant.map(|name| format!("the mutant {name}"));
     with_changes(&variant, mutant.into_iter().chain(rules.iter().chain(settings).map(change)))
@@ -45,8 +50,8 @@ pub(crate) fn design(given: &Question, custom: &Custom, flags: &[(String, String
 
 /// The rules of a question, without those that only repeat its variant's, as a printed file does.
 pub(crate) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, String)> {
-    let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() });
-    let start = start.map(|custom| custom.rules).unwrap_or_default();
+    let start = registry.configure(&Question { base: given.base.clone(), ..Question::default() });
+    let start = start.map(|config| config.rules).unwrap_or_default();
     let repeats =
         |(name, value): &&(String, String)| start.iter().any(|rule| rule.is_named(name) && text(&rule.value) == *value);
     last_values(&given.rules).filter(|pair| !repeats(pair)).cloned().collect()

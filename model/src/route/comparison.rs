@@ -1,7 +1,7 @@
 //! The designs that the name of a KIP or a bug compares. Each column derives from its table's first, so all have equal bounds.
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
@@ -32,7 +32,7 @@ pub(crate) enum Column {
 #[derive(Clone)]
 pub(crate) struct Table {
     /// The first is [`Column::Before`]. The latest release is missing if it is that design, or lacks its bounds.
-    pub(crate) columns: Vec<(Column, Custom)>,
+    pub(crate) columns: Vec<(Column, ResolvedConfig)>,
     /// The bounds in words and the rows of a KIP's table. A bug's rows follow from its violations.
     pub(crate) wording: Option<&'static Wording>,
     /// The user's bounds, conditions and walks, if they change this table. Their `base` means nothing.
@@ -48,36 +48,36 @@ pub(crate) struct Comparison {
     pub(crate) bugs: Vec<(NamedBug, Vec<Table>)>,
     pub(crate) tables: Vec<Table>,
     /// Each list has a base, and then that base with each alternative's rules.
-    pub(crate) alternatives: Vec<Vec<Custom>>,
+    pub(crate) alternatives: Vec<Vec<ResolvedConfig>>,
     /// Empty unless the user has asked for them.
     pub(crate) rejected: Vec<Rejected>,
     /// The designs that only the reports have, because a release had them.
-    pub(crate) reported: Vec<Custom>,
+    pub(crate) reported: Vec<ResolvedConfig>,
 }
 
 /// A design that a KIP did not take, in the bounds that show its flaw.
 #[derive(Clone)]
 pub(crate) struct Rejected {
     pub(crate) name: &'static str,
-    pub(crate) custom: Custom,
+    pub(crate) config: ResolvedConfig,
     pub(crate) proposal: &'static Proposal,
     pub(crate) changes: Option<Question>,
 }
 
 impl Table {
-    pub(crate) fn column(&self, wanted: Column) -> Option<&Custom> {
-        let is_latest = |custom: &&Custom| wanted == Column::Latest && is_today(custom);
-        let own = self.columns.iter().find(|(column, _)| *column == wanted).map(|(_, custom)| custom);
+    pub(crate) fn column(&self, wanted: Column) -> Option<&ResolvedConfig> {
+        let is_latest = |config: &&ResolvedConfig| wanted == Column::Latest && is_today(config);
+        let own = self.columns.iter().find(|(column, _)| *column == wanted).map(|(_, config)| config);
         own.or_else(|| Some(self.before()).filter(is_latest))
     }
 
-    pub(crate) fn before(&self) -> &Custom {
+    pub(crate) fn before(&self) -> &ResolvedConfig {
         &self.columns[0].1
     }
 }
 
-fn is_today(custom: &Custom) -> bool {
-    release_of(custom.subject.as_ref()) == Some(KafkaRelease::latest())
+fn is_today(config: &ResolvedConfig) -> bool {
+    release_of(config.instance.as_ref()) == Some(KafkaRelease::latest())
 }
 
 /// What the user has typed: a name, and the rules, bounds, conditions and walks that change its tables.
@@ -132,7 +132,7 @@ impl Comparison {
         for name in kip.rejected.iter().filter(|_| with_rejected) {
             let proposal = &designs().proposals[name];
             let (question, changes) = asked.changed(&proposal.configuration)?;
-            all.rejected.push(Rejected { name, custom: registry.customize(&question)?, proposal, changes });
+            all.rejected.push(Rejected { name, config: registry.configure(&question)?, proposal, changes });
         }
         // The other designs have bounds of their own, so they do not answer a question about the user's.
         if all.tables.iter().any(|table| table.changes.is_some()) {
@@ -140,7 +140,7 @@ impl Comparison {
         }
         let with_rules = |base: &str, rules: &str| {
             let parts: Vec<_> = [base].into_iter().chain(rules.split_whitespace()).collect();
-            registry.customize(&Question::parse(&parts.join(":rule."))?)
+            registry.configure(&Question::parse(&parts.join(":rule."))?)
         };
         for (base, alternatives) in &kip.alternatives {
             let rules = [""].into_iter().chain(alternatives.iter().map(String::as_str));
@@ -166,27 +166,27 @@ impl Asked<'_> {
         with_fix: &dyn Fn(Question) -> Option<Question>,
     ) -> Result<Table, QuestionError> {
         let (registry, (question, changes)) = (self.registry, self.changed(configuration)?);
-        let before = registry.customize(&question)?;
+        let before = registry.configure(&question)?;
         let with =
-            with_fix(Question::parse(before.subject.name())?).map(|with| registry.customize(&with)).transpose()?;
+            with_fix(Question::parse(before.instance.name())?).map(|with| registry.configure(&with)).transpose()?;
         // The latest release has the name of its row in the matrix, if it equals one.
         let today = || {
-            let release = registry.customize(&in_release(before.subject.name(), KafkaRelease::latest(), registry)?)?;
-            registry.customize(&Question::parse(release.row_name())?)
+            let release = registry.configure(&in_release(before.instance.name(), KafkaRelease::latest(), registry)?)?;
+            registry.configure(&Question::parse(release.row_name())?)
         };
         let latest = if is_today(&before) { None } else { today().ok() };
         let columns = [(Column::Before, Some(before)), (Column::With, with), (Column::Latest, latest)];
-        let columns = columns.into_iter().filter_map(|(column, custom)| Some((column, custom?))).collect();
+        let columns = columns.into_iter().filter_map(|(column, config)| Some((column, config?))).collect();
         Ok(Table { columns, wording: None, changes })
     }
 
     /// Adds the user's rules on top of the fix, in each table whose model has them.
     fn add_rules(&self, tables: &mut [Table]) -> Result<(), QuestionError> {
         let add = |table: &mut Table| {
-            let mut question = Question::parse(table.column(Column::With).unwrap_or(table.before()).subject.name())?;
+            let mut question = Question::parse(table.column(Column::With).unwrap_or(table.before()).instance.name())?;
             question.rules.extend_from_slice(&self.changes.rules);
             let at = table.columns.iter().filter(|(column, _)| *column != Column::Latest).count();
-            table.columns.insert(at, (Column::Change, self.registry.customize(&question)?));
+            table.columns.insert(at, (Column::Change, self.registry.configure(&question)?));
             Ok(())
         };
         let results: Vec<_> = tables.iter_mut().filter(|_| !self.changes.rules.is_empty()).map(add).collect();
@@ -201,15 +201,15 @@ impl Asked<'_> {
         // A model can have the key for such a value, only the key, only a word like it, or nothing.
         let fit = |protocol: &str, (key, value): &(String, String)| {
             let general = Question { base: format!("{protocol}/fixed/{GENERAL}"), ..Question::default() };
-            let custom = registry.customize(&general).ok()?;
+            let config = registry.configure(&general).ok()?;
             let is_number = |text: &str| text.trim_start_matches('[').starts_with(|first: char| first.is_ascii_digit());
-            let own = custom.bounds.iter().find(|own| own.is_named(key));
+            let own = config.bounds.iter().find(|own| own.is_named(key));
             let own = own.map(|own| is_number(&text(&own.value)) == is_number(&own.translated(key, value)));
-            Some((own, meant_keys(&custom, key).is_some() || own.is_some()))
+            Some((own, meant_keys(&config, key).is_some() || own.is_some()))
         };
         let (mut question, mut changes) =
             (Question::parse(configuration)?, Question { rules: Vec::new(), ..changes.clone() });
-        let unchanged = registry.customize(&question)?;
+        let unchanged = registry.configure(&question)?;
         changes.bounds.retain(|bound| {
             let own = fit(unchanged.protocol, bound);
             !kafka_bugs_named(name)
@@ -219,13 +219,13 @@ impl Asked<'_> {
         question.bounds.extend_from_slice(&changes.bounds);
         question.walks = changes.walks.or(question.walks);
         question.unconditional |= changes.unconditional;
-        let custom =
-            registry.customize(&question).map_err(|error| match with_meant_keys(error, &question, registry) {
+        let config =
+            registry.configure(&question).map_err(|error| match with_meant_keys(error, &question, registry) {
                 QuestionError::Invalid(message) => {
                     QuestionError::Invalid(format!("{name} in {}: {message}", question.base))
                 }
                 other @ QuestionError::Unknown(_) => other,
             })?;
-        Ok((question, (custom.subject.name() != unchanged.subject.name()).then_some(changes)))
+        Ok((question, (config.instance.name() != unchanged.instance.name()).then_some(changes)))
     }
 }

@@ -19,11 +19,11 @@ mod traced;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::timeline::Timeline;
 use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::fixes;
 use fencepost_core::registry::shipped::Shipped;
-use fencepost_core::registry::{Registry, Subject, variant_of_release};
+use fencepost_core::registry::{ModelInstance, Registry, variant_of_release};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
 
@@ -67,16 +67,16 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
 /// Explains a violation, for every command and page. On a bug's own steps, its description is about the first step that
 /// differs with its fix, so that step is called the bug.
 pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Mistake {
-    let (mistake, Told { subject, path, property, .. }) = (Mistake::of(registry, told, diagnosis), told);
+    let (mistake, Told { instance, path, property, .. }) = (Mistake::of(registry, told, diagnosis), told);
     let has_no_spare_step = || {
-        subject.find_property(property).is_ok_and(|index| {
-            subject.replayed(&subject.shortened(&subject.script(path), index)).steps() >= path.steps()
+        instance.find_property(property).is_ok_and(|index| {
+            instance.replayed(&instance.shortened(&instance.script(path), index)).steps() >= path.steps()
         })
     };
     let is_run_of = |bug: &NamedBug, run: &BugRun| {
         // A finding's steps can violate several of its properties.
         (run.property == property || bug.finding().is_some())
-            && run.is_in(subject, registry)
+            && run.is_in(instance, registry)
             && run.path.as_ref().map_or_else(has_no_spare_step, |own| own == path)
     };
     let causes = [mistake.cause.finding().map(Known::Finding), past_bug_of(&mistake.cause).map(Known::Fixed)];
@@ -105,39 +105,39 @@ fn at_first_decision(mistake: Mistake, timeline: &Timeline) -> Mistake {
 /// The release within the bounds of `configuration`, even if their name means other bounds for that release.
 fn in_release(configuration: &str, release: KafkaRelease, registry: &Registry) -> Result<Question, QuestionError> {
     let own = Question::parse(configuration)?;
-    let wanted = registry.customize(&own)?.bounds;
+    let wanted = registry.configure(&own)?.bounds;
     let base = Name { variant: &release.to_string(), mutant: None, ..Name::of(&own.base) }.to_string();
     let mut question = Question { base, rules: Vec::new(), ..own };
-    let named = registry.customize(&question)?;
+    let named = registry.configure(&question)?;
     let differing = wanted.iter().filter(|key| named.bound(&key.name).as_ref() != Some(&key.value));
     question.bounds.extend(differing.map(|key| (key.name.clone(), text(&key.value))));
     Ok(question)
 }
 
 /// The release that a configuration stands for, unless it has a mutant or changed rules.
-pub(crate) fn release_of(subject: &dyn Subject) -> Option<KafkaRelease> {
+pub(crate) fn release_of(instance: &dyn ModelInstance) -> Option<KafkaRelease> {
     let name =
-        Some(Name::of(subject.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
+        Some(Name::of(instance.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
     let version = KafkaRelease::named(name.variant).filter(|release| release.to_string() == name.variant);
     let latest = KafkaRelease::latest();
     version
-        .or_else(|| (variant_of_release(subject.model(), &latest.to_string()) == Some(name.variant)).then_some(latest))
+        .or_else(|| (variant_of_release(instance.model(), &latest.to_string()) == Some(name.variant)).then_some(latest))
 }
 
-/// The baseline of a question: its design without the user's rules, mutant and Kafka settings. `custom` has its keys.
-pub(crate) fn baseline_of(question: &Question, custom: &Custom) -> Question {
+/// The baseline of a question: its design without the user's rules, mutant and Kafka settings. `config` has its keys.
+pub(crate) fn baseline_of(question: &Question, config: &ResolvedConfig) -> Question {
     let mut bounds = question.bounds.clone();
-    bounds.retain(|(name, _)| !custom.bounds.iter().any(|key| key.has_kafka_name(name)));
+    bounds.retain(|(name, _)| !config.bounds.iter().any(|key| key.has_kafka_name(name)));
     let base = Name { mutant: None, ..Name::of(&question.base) }.to_string();
     Question { base, bounds, rules: Vec::new(), ..question.clone() }
 }
 
 /// A design without changes, as in "Kafka 4.4.0" or "the fixed variant".
-pub(crate) fn design_in_words(custom: &Custom) -> String {
-    let variant = Name::of(custom.subject.name()).variant;
-    match release_of(custom.subject.as_ref()) {
+pub(crate) fn design_in_words(config: &ResolvedConfig) -> String {
+    let variant = Name::of(config.instance.name()).variant;
+    match release_of(config.instance.as_ref()) {
         Some(release) => format!("Kafka {release}"),
-        None if Shipped::named(custom.model()).is_some_and(|one| one.fixed == variant) => {
+        None if Shipped::named(config.model()).is_some_and(|one| one.fixed == variant) => {
             "the fixed variant".to_owned()
         }
         None => format!("the variant {variant}"),

@@ -10,7 +10,7 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Shortest;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{Registry, Subject, variant_of_release};
+use fencepost_core::registry::{ModelInstance, Registry, variant_of_release};
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::designs;
@@ -42,7 +42,7 @@ pub(crate) struct BugRun {
 /// A [`BugRun`] with its model and its path.
 #[derive(Clone)]
 pub(crate) struct Violation {
-    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) instance: Arc<dyn ModelInstance>,
     pub(crate) path: Indices,
     /// The id of the violated property.
     pub(crate) property: &'static str,
@@ -139,19 +139,19 @@ impl BugRun {
 
     /// Like [`Self::open`], but returns `None` if a limit ended the search.
     pub(crate) fn search(&self, registry: &Registry, limits: &Limits) -> Result<Option<Violation>, String> {
-        let subject = registry.resolve(&self.configuration).map_err(|error| error.to_string())?;
-        let index = subject.find_property(&self.property).map_err(|error| error.to_string())?;
-        let path = match self.path.clone().ok_or_else(|| subject.shortest(index, limits, &Silent)) {
+        let instance = registry.resolve(&self.configuration).map_err(|error| error.to_string())?;
+        let index = instance.find_property(&self.property).map_err(|error| error.to_string())?;
+        let path = match self.path.clone().ok_or_else(|| instance.shortest(index, limits, &Silent)) {
             Ok(path) | Err(Shortest { path: Some(path), .. }) => path,
             Err(Shortest { cut: Some(_), .. }) => return Ok(None),
             Err(_) => return Err("The model no longer has its counterexample.".to_owned()),
         };
-        Ok(Some(Violation { property: subject.properties()[index].id, subject, path }))
+        Ok(Some(Violation { property: instance.properties()[index].id, instance, path }))
     }
 
-    /// True if `subject` is this run's configuration.
-    pub(crate) fn is_in(&self, subject: &dyn Subject, registry: &Registry) -> bool {
-        registry.resolve(&self.configuration).is_ok_and(|own| own.name() == subject.name())
+    /// True if `instance` is this run's configuration.
+    pub(crate) fn is_in(&self, instance: &dyn ModelInstance, registry: &Registry) -> bool {
+        registry.resolve(&self.configuration).is_ok_and(|own| own.name() == instance.name())
     }
 }
 
@@ -167,9 +167,9 @@ mod tests {
         let diagnoser = Diagnoser::quick(&registry);
         let fixed = history().bugs.iter().filter(|bug| !bug.fixed.is_empty());
         for bug in fixed.map(Known::Fixed).filter_map(NamedBug::of) {
-            let Violation { subject, path, property } =
+            let Violation { instance, path, property } =
                 bug.shortest.open(&registry, &Limits::default()).expect("a run");
-            let case = diagnoser.case_at(subject.as_ref(), &path, property).expect("a violation");
+            let case = diagnoser.case_at(instance.as_ref(), &path, property).expect("a violation");
             assert_eq!(diagnoser.diagnose(&case).kafka_bug(), bug.past(), "{}", bug.name());
         }
     }

@@ -66,8 +66,8 @@ mod tests {
             }
             assert!(kafka_bugs_named(name).is_empty(), "{name} is also the name of a bug");
             let proposal = &designs().proposals[ours];
-            let subject = registry.resolve(&proposal.configuration).expect("a configuration");
-            assert!(proposal.property.iter().all(|id| subject.find_property(id).is_ok()), "{ours}");
+            let instance = registry.resolve(&proposal.configuration).expect("a configuration");
+            assert!(proposal.property.iter().all(|id| instance.find_property(id).is_ok()), "{ours}");
         }
         assert!(
             ["", "seek(offset)", "find/offsets", "find-offsets*"].iter().all(|name| Proposal::named(name).is_none())

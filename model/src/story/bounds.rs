@@ -5,7 +5,7 @@
 //! the timing is `any`. The search reports any step that a budget blocks, so a mistake here never gives a pass.
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::config::ResolvedConfig;
 
 use super::Timing;
 use super::syntax::{Hold, Kind, Pattern, Step};
@@ -44,7 +44,7 @@ fn each(key: &str, brokers: &[&str], count: impl Fn(&str) -> usize) -> Bound {
 pub(super) struct Needs<'a> {
     pub(super) steps: &'a [Step],
     /// The configuration without the user's bounds, which are `given`.
-    pub(super) base: &'a Custom,
+    pub(super) base: &'a ResolvedConfig,
     pub(super) given: &'a [(String, String)],
     pub(super) timing: Timing,
     /// A word that counts as mentioned by a further hold.

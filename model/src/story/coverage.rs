@@ -1,7 +1,7 @@
 //! What a story's result does not cover: the delays that `timing: any` leaves out, and the features that its release lacks.
 
 use fencepost_core::engine::keys::text;
-use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::Release;
 use fencepost_core::registry::shipped::Shipped;
@@ -63,18 +63,18 @@ pub(super) fn oldest_release(question: &Question) -> Option<KafkaRelease> {
 pub(super) fn missing_features(
     needs: Needs<'_>,
     question: &Question,
-    custom: &Custom,
+    config: &ResolvedConfig,
     vocabulary: &Vocabulary,
 ) -> Vec<String> {
     let Some(release) = named_release(question) else { return Vec::new() };
     let is_used = |feature: &&Feature| {
-        let is_changed = |(key, off): (&str, &str)| custom.bound(key).is_some_and(|value| text(&value) != off);
+        let is_changed = |(key, off): (&str, &str)| config.bound(key).is_some_and(|value| text(&value) != off);
         let is_set =
-            |key: &str| is_given(question, custom, key) && custom.bound(key).is_some_and(|value| value == true);
+            |key: &str| is_given(question, config, key) && config.bound(key).is_some_and(|value| value == true);
         let is_named = |word: &String| needs.mentions(word) || is_set(word);
         let is_applied = question.rules.iter().any(|(name, _)| name.eq_ignore_ascii_case(&feature.id));
         let mut words = vocabulary.features.get(&feature.id).into_iter().flatten();
-        !is_applied && (feature.without(custom.model()).any(is_changed) || words.any(is_named))
+        !is_applied && (feature.without(config.model()).any(is_changed) || words.any(is_named))
     };
     let warning = |Feature { id, title, since, .. }: &Feature| {
         format!("The story uses {title} ({id}), which Kafka {release} lacks. That feature came with {since}.")

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::plot::{Blocked, Played};
 use fencepost_core::engine::verbs::{By, Since, Undone};
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 use indexmap::IndexSet;
 
 use super::schedule::Play;
@@ -39,21 +39,21 @@ pub(crate) struct Impossible {
 }
 
 impl Story {
-    pub(crate) fn tell(&self, subject: &dyn Subject, limits: &Limits) -> Told {
-        let (Play { played, used_holds, .. }, waits) = self.search(subject, limits);
+    pub(crate) fn tell(&self, instance: &dyn ModelInstance, limits: &Limits) -> Told {
+        let (Play { played, used_holds, .. }, waits) = self.search(instance, limits);
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));
-        let limit = limit.or_else(|| self.at_replica_order(played.stuck?, subject, &played));
-        let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, subject, &played));
+        let limit = limit.or_else(|| self.at_replica_order(played.stuck?, instance, &played));
+        let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, instance, &played));
         let (mut warnings, mut stall) = ([self.warnings.clone(), waits].concat(), None);
         if played.counted.cut.is_none() && limit.is_none() {
             warnings.extend(self.idle_holds(&played, &used_holds));
-            warnings.extend(self.idle_events(subject, &played));
+            warnings.extend(self.idle_events(instance, &played));
             warnings.extend(played.deviations.iter().map(|(index, Since { release, before, .. })| {
                 let step = self.step_named(*index);
                 format!("{step} is played as in Kafka {release}. Before that, {before}, so later steps can differ.")
             }));
-            match subject.left_undone(&played.calm.path).filter(|_| played.stuck.is_none()) {
+            match instance.left_undone(&played.calm.path).filter(|_| played.stuck.is_none()) {
                 Some(Undone::Stuck(reason)) => stall = Some(reason),
                 Some(Undone::ByModel(reason)) => warnings.push(reason),
                 None => {}
@@ -112,17 +112,17 @@ impl Story {
     fn at_replica_order(
         &self,
         index: usize,
-        subject: &dyn Subject,
+        instance: &dyn ModelInstance,
         Played { calm, .. }: &Played,
     ) -> Option<Impossible> {
         let event = self.steps[index].event()?;
         let needs_leader = matches!(event.verb, "produce" | "shrink_isr" | "finish_fetch" | "elect");
         let broker = *event.arguments.first().filter(|_| needs_leader)?;
-        let moves = subject.moves_on(&calm.path);
+        let moves = instance.moves_on(&calm.path);
         let at = moves.iter().rposition(|step| step.verb == "elect" || step.effect.is_some())?;
         let election = moves[at].effect.as_deref().filter(|election| election.has_rival(broker))?;
         let tells = |(start, step): (&usize, &Step)| *start == at && step.event().is_some_and(|one| one.fits(election));
-        let is_refused = matches!(subject.why_not(&calm.path, event.verb, &event.arguments)?.by, By::Check(_));
+        let is_refused = matches!(instance.why_not(&calm.path, event.verb, &event.arguments)?.by, By::Check(_));
         (is_refused && !calm.starts.iter().zip(&self.steps).any(tells)).then(|| {
             let reason = format!(
                 "its controller chose {} among several replicas, in alphabetical order. `elect: {broker}` chooses another",
@@ -133,16 +133,16 @@ impl Story {
         })
     }
 
-    fn forbidden(&self, index: usize, subject: &dyn Subject, played: &Played) -> Impossible {
+    fn forbidden(&self, index: usize, instance: &dyn ModelInstance, played: &Played) -> Impossible {
         let path = &played.calm.path;
         let event = self.steps[index].event().expect("only an event can be impossible");
-        let obstacle = subject.why_not(path, event.verb, &event.arguments).expect("the model has stories");
+        let obstacle = instance.why_not(path, event.verb, &event.arguments).expect("the model has stories");
         let check = match obstacle.by {
             By::Check(method) => Some(format!("Current Kafka refuses step {} in `{method}`.", index + 1)),
             By::Story => None,
             By::Limit | By::NoEffect => unreachable!("the search has dealt with every other obstacle"),
         };
-        let moves = subject.next_moves(path);
+        let moves = instance.next_moves(path);
         let effects = moves.iter().filter(|one| one.is_routine).filter_map(|one| one.effect.as_deref());
         let possible: IndexSet<_> =
             effects.chain(&moves).map(|one| format!("`{}`", self.vocabulary.written(one))).collect();
@@ -177,8 +177,8 @@ impl Story {
         Some(format!("{} has an effect only with `timing: any`.", self.step_named(index)))
     }
 
-    fn idle_events(&self, subject: &dyn Subject, Played { calm, idle: skipped, .. }: &Played) -> Vec<String> {
-        let moves = subject.moves_on(&calm.path);
+    fn idle_events(&self, instance: &dyn ModelInstance, Played { calm, idle: skipped, .. }: &Played) -> Vec<String> {
+        let moves = instance.moves_on(&calm.path);
         let events = calm
             .starts
             .iter()

@@ -29,8 +29,8 @@ use std::sync::Arc;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::engine::plot::{Played, Run};
 use fencepost_core::engine::script::Script;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_core::registry::{ModelInstance, Registry};
 use serde::Deserialize;
 
 use self::bounds::Needs;
@@ -77,7 +77,7 @@ pub(crate) struct Story {
 }
 
 /// The derived bounds that the user has replaced, as `key=value`, and the configuration that has them after all.
-type Replaced = (Vec<String>, Option<Arc<dyn Subject>>);
+type Replaced = (Vec<String>, Option<Arc<dyn ModelInstance>>);
 
 impl Story {
     /// Reads the steps, and builds the configuration in which they run.
@@ -86,7 +86,7 @@ impl Story {
         given: Question,
         timing: Timing,
         registry: &Registry,
-    ) -> Result<(Self, Custom), QuestionError> {
+    ) -> Result<(Self, ResolvedConfig), QuestionError> {
         let base = configured(&given, Vec::new(), registry)?;
         let Some(vocabulary) = vocabularies().get(base.model()) else {
             let models = vocabularies().keys().cloned().collect::<Vec<_>>().join(", ");
@@ -107,7 +107,11 @@ impl Story {
     }
 
     /// The same steps with another timing, which needs bounds of its own.
-    pub(crate) fn with_timing(&self, timing: Timing, registry: &Registry) -> Result<(Self, Custom), QuestionError> {
+    pub(crate) fn with_timing(
+        &self,
+        timing: Timing,
+        registry: &Registry,
+    ) -> Result<(Self, ResolvedConfig), QuestionError> {
         let base = configured(&self.given, Vec::new(), registry)?;
         Self::of_steps(self.steps.clone(), self.given.clone(), &base, timing, registry)
     }
@@ -116,10 +120,10 @@ impl Story {
     fn of_steps(
         steps: Vec<Step>,
         given: Question,
-        base: &Custom,
+        base: &ResolvedConfig,
         timing: Timing,
         registry: &Registry,
-    ) -> Result<(Self, Custom), QuestionError> {
+    ) -> Result<(Self, ResolvedConfig), QuestionError> {
         let (with, vocabulary) = (|bounds| configured(&given, bounds, registry), &vocabularies()[base.model()]);
         let needs = Needs { steps: &steps, base, given: &given.bounds, timing, held: None };
         let all = |count: usize| Needs { steps: &steps[..count], ..needs }.with_given();
@@ -145,21 +149,21 @@ impl Story {
                 ));
             }
         }
-        let custom = with(bounds.clone())?;
+        let config = with(bounds.clone())?;
         let is_replaced = |(key, value): &(String, String)| {
             let is_other = || {
                 with([bounds.clone(), vec![(key.clone(), value.clone())]].concat())
-                    .is_ok_and(|other| other.bound(key) != custom.bound(key))
+                    .is_ok_and(|other| other.bound(key) != config.bound(key))
             };
-            !key.starts_with("start.") && is_given(&given, &custom, key) && is_other()
+            !key.starts_with("start.") && is_given(&given, &config, key) && is_other()
         };
         let replaced: Vec<_> = needs.derived().into_iter().filter(is_replaced).collect();
         let replaced = (!replaced.is_empty()).then(|| {
             let keys = replaced.iter().map(|(key, value)| format!("{key}={value}")).collect();
-            (keys, with([bounds.clone(), replaced].concat()).ok().map(|custom| custom.subject))
+            (keys, with([bounds.clone(), replaced].concat()).ok().map(|config| config.instance))
         });
-        warnings.extend(coverage::missing_features(needs, &given, &custom, vocabulary));
-        let (title, protocol, left_out) = (None, custom.protocol, coverage::left_out(needs, vocabulary));
+        warnings.extend(coverage::missing_features(needs, &given, &config, vocabulary));
+        let (title, protocol, left_out) = (None, config.protocol, coverage::left_out(needs, vocabulary));
         let story = Self {
             title,
             timing,
@@ -174,13 +178,13 @@ impl Story {
             warnings,
             left_out,
         };
-        Ok((story, custom))
+        Ok((story, config))
     }
 
     /// The story's configuration once more, so that its events are recorded separately.
-    pub(crate) fn subject(&self, registry: &Registry, drops_conditions: bool) -> Arc<dyn Subject> {
+    pub(crate) fn instance(&self, registry: &Registry, drops_conditions: bool) -> Arc<dyn ModelInstance> {
         let question = Question { unconditional: self.given.unconditional || drops_conditions, ..self.given.clone() };
-        registry.customize(&self.in_bounds(&question)).expect("the story has this configuration").subject
+        registry.configure(&self.in_bounds(&question)).expect("the story has this configuration").instance
     }
 
     pub(crate) fn in_bounds(&self, design: &Question) -> Question {
@@ -192,18 +196,18 @@ impl Story {
         self.steps[..self.steps.len() - 1].iter().map(|step| step.text.as_str())
     }
 
-    pub(crate) fn play(&self, subject: &dyn Subject, limits: &Limits) -> Played {
-        self.search(subject, limits).0.played
+    pub(crate) fn play(&self, instance: &dyn ModelInstance, limits: &Limits) -> Played {
+        self.search(instance, limits).0.played
     }
 
     /// True if a state of the story has other successors in `baseline`.
     pub(crate) fn differs(
         &self,
-        subject: &dyn Subject,
-        baseline: &dyn Subject,
+        instance: &dyn ModelInstance,
+        baseline: &dyn ModelInstance,
         limits: &Limits,
     ) -> Result<bool, StopReason> {
-        let Played { differs, counted, .. } = self.search_beside(subject, Some(baseline), limits).0.played;
+        let Played { differs, counted, .. } = self.search_beside(instance, Some(baseline), limits).0.played;
         counted.cut.filter(|_| !differs).map_or(Ok(differs), Err)
     }
 
@@ -230,17 +234,21 @@ impl Story {
 impl Retelling for Story {
     fn violation(&self, diagnoser: &Diagnoser<'_>, design: &Question, property: usize) -> Option<(Question, Script)> {
         let question = self.in_bounds(design);
-        let subject = diagnoser.registry.customize(&question).ok()?.subject;
-        let run = self.play(subject.as_ref(), &diagnoser.limits).violations.remove(&property)?;
-        Some((question, subject.script(&run.path)))
+        let instance = diagnoser.registry.configure(&question).ok()?.instance;
+        let run = self.play(instance.as_ref(), &diagnoser.limits).violations.remove(&property)?;
+        Some((question, instance.script(&run.path)))
     }
 }
 
-fn configured(given: &Question, bounds: Vec<(String, String)>, registry: &Registry) -> Result<Custom, QuestionError> {
-    registry.customize(&Question { bounds, walks: Some(Question::EXHAUSTIVE), ..given.clone() })
+fn configured(
+    given: &Question,
+    bounds: Vec<(String, String)>,
+    registry: &Registry,
+) -> Result<ResolvedConfig, QuestionError> {
+    registry.configure(&Question { bounds, walks: Some(Question::EXHAUSTIVE), ..given.clone() })
 }
 
 /// True if the question sets the bound with this name, also by Kafka's name for it.
-pub(crate) fn is_given(question: &Question, custom: &Custom, key: &str) -> bool {
-    custom.bounds.iter().any(|one| one.name == key && question.bounds.iter().any(|(name, _)| one.is_named(name)))
+pub(crate) fn is_given(question: &Question, config: &ResolvedConfig, key: &str) -> bool {
+    config.bounds.iter().any(|one| one.name == key && question.bounds.iter().any(|(name, _)| one.is_named(name)))
 }

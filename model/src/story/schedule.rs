@@ -10,7 +10,7 @@ use std::ops::Range;
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::plot::{Line, Played, Plot, Turn};
 use fencepost_core::engine::verbs::Move;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 
 use super::coverage::oldest_release;
 use super::syntax::{Kind, Pattern, Step};
@@ -62,7 +62,7 @@ impl Story {
     /// Plays the story without the waits in `ended`, and without the events of the lines in `skipped`.
     pub(super) fn play_once(
         &self,
-        (subject, baseline): (&dyn Subject, Option<&dyn Subject>),
+        (instance, baseline): (&dyn ModelInstance, Option<&dyn ModelInstance>),
         limits: &Limits,
         ended: Vec<Ended>,
         skipped: &Range<usize>,
@@ -85,9 +85,9 @@ impl Story {
             lines: (0..self.steps.len()).map(line).collect(),
             turn: &|index, step| schedule.turn(index, step),
             release: oldest_release(&self.given),
-            baseline: baseline.map(Subject::protocol),
+            baseline: baseline.map(ModelInstance::protocol),
         };
-        let played = subject.play(&plot, limits);
+        let played = instance.play(&plot, limits);
         let (used_holds, waits) = (schedule.used_holds.take(), schedule.waits.take());
         Play { played: played.expect("a model with verbs plays stories"), used_holds, waits, ended }
     }

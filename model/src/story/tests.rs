@@ -6,7 +6,7 @@ use indexmap::IndexSet;
 use super::vocabulary::When;
 use super::*;
 
-fn story(configuration: &str, steps: &str) -> Result<(Story, Custom), String> {
+fn story(configuration: &str, steps: &str) -> Result<(Story, ResolvedConfig), String> {
     let written = fencepost_fixtures::yaml::from_str(steps).expect("YAML");
     Story::new(&written, Question::parse(configuration).expect("a name"), Timing::Rest, &Registry::shipped())
         .map_err(|error| error.to_string())
@@ -15,9 +15,10 @@ fn story(configuration: &str, steps: &str) -> Result<(Story, Custom), String> {
 /// The names of the violated properties, and why a step cannot happen.
 fn result(configuration: &str, steps: &str, timing: Timing) -> (Vec<&'static str>, Option<String>) {
     let (story, _) = story(configuration, steps).expect("a valid story");
-    let (story, Custom { subject, .. }) = story.with_timing(timing, &Registry::shipped()).expect("valid bounds");
-    let Told { played, impossible, limit, .. } = story.tell(subject.as_ref(), &Limits::default());
-    let names = played.violations.keys().map(|index| subject.property_name(subject.properties()[*index].id));
+    let (story, ResolvedConfig { instance, .. }) =
+        story.with_timing(timing, &Registry::shipped()).expect("valid bounds");
+    let Told { played, impossible, limit, .. } = story.tell(instance.as_ref(), &Limits::default());
+    let names = played.violations.keys().map(|index| instance.property_name(instance.properties()[*index].id));
     (names.collect(), impossible.or(limit).map(|one| one.text))
 }
 
@@ -51,9 +52,9 @@ fn convergence_is_judged_although_budgets_are_left() {
         ("replication/fixed/general:chosen=3", "[produce A, elect B]", "replicas-catch-up"),
         ("fencing/fixed/general", "[target b, leave a]", "group-converges"),
     ] {
-        let (story, Custom { subject, .. }) = story(configuration, steps).expect("a valid story");
-        let applied = story.play(subject.as_ref(), &Limits::default()).counted.applied;
-        assert_eq!(applied >> subject.find_property(property).expect("a property") & 1, 1, "{steps}");
+        let (story, ResolvedConfig { instance, .. }) = story(configuration, steps).expect("a valid story");
+        let applied = story.play(instance.as_ref(), &Limits::default()).counted.applied;
+        assert_eq!(applied >> instance.find_property(property).expect("a property") & 1, 1, "{steps}");
     }
 }
 
@@ -115,10 +116,11 @@ fn every_step_of_a_model_reads_back_as_itself() {
     let registry = Registry::shipped();
     for (model, vocabulary) in vocabularies() {
         let (mut moves, mut bounds) = (IndexSet::new(), IndexSet::new());
-        let own = registry.subjects().filter(|one| one.name().starts_with(&format!("{model}/")));
-        for subject in own.filter(|one| bounds.insert(one.name().rsplit('/').next())) {
-            let path = subject.random_path(1, 0, 25);
-            moves.extend((1..=path.0.len()).flat_map(|length| subject.next_moves(&Indices(path.0[..length].to_vec()))));
+        let own = registry.instances().filter(|one| one.name().starts_with(&format!("{model}/")));
+        for instance in own.filter(|one| bounds.insert(one.name().rsplit('/').next())) {
+            let path = instance.random_path(1, 0, 25);
+            moves
+                .extend((1..=path.0.len()).flat_map(|length| instance.next_moves(&Indices(path.0[..length].to_vec()))));
         }
         assert!(moves.len() > vocabulary.verbs.len());
         for one in moves {

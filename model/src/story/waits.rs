@@ -4,7 +4,7 @@
 //! possible after all. Every other wait stays, because the story's bug can depend on it.
 
 use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 
 use super::Story;
 use super::schedule::{Ended, Play, Wait, is_across};
@@ -12,26 +12,26 @@ use super::schedule::{Ended, Play, Wait, is_across};
 /// The plays of one story.
 struct Plays<'a> {
     story: &'a Story,
-    subject: &'a dyn Subject,
+    instance: &'a dyn ModelInstance,
     /// The design that each play is compared with.
-    baseline: Option<&'a dyn Subject>,
+    baseline: Option<&'a dyn ModelInstance>,
     limits: &'a Limits,
 }
 
 impl Story {
     /// Returns the play that counts, and a warning for each wait that has decided it.
-    pub(super) fn search(&self, subject: &dyn Subject, limits: &Limits) -> (Play, Vec<String>) {
-        self.search_beside(subject, None, limits)
+    pub(super) fn search(&self, instance: &dyn ModelInstance, limits: &Limits) -> (Play, Vec<String>) {
+        self.search_beside(instance, None, limits)
     }
 
     /// Like [`Self::search`], and also compares the states of that play with `baseline`.
     pub(super) fn search_beside(
         &self,
-        subject: &dyn Subject,
-        baseline: Option<&dyn Subject>,
+        instance: &dyn ModelInstance,
+        baseline: Option<&dyn ModelInstance>,
         limits: &Limits,
     ) -> (Play, Vec<String>) {
-        let plays = Plays { story: self, subject, baseline, limits };
+        let plays = Plays { story: self, instance, baseline, limits };
         let (mut play, mut expected) = (plays.without(Vec::new()), None);
         while let Some(stuck) = play.played.stuck {
             let Some(other) = plays.beyond(&play, stuck) else {
@@ -73,7 +73,7 @@ impl Play {
 
 impl Plays<'_> {
     fn without(&self, ended: Vec<Ended>) -> Play {
-        self.story.play_once((self.subject, self.baseline), self.limits, ended, &(0..0))
+        self.story.play_once((self.instance, self.baseline), self.limits, ended, &(0..0))
     }
 
     /// After the stuck line, a routine step waits again for its later line. The story does not say that it must, so the
@@ -152,7 +152,7 @@ impl Plays<'_> {
         let (Some(stuck), Some(line)) = (play.played.stuck, other.played.stuck) else { return false };
         let is_ended = |wait: Wait| other.ended.iter().any(|ended| self.story.ends(*ended, wait));
         let once = |ended: &[Ended], skipped| {
-            self.story.play_once((self.subject, None), self.limits, ended.to_vec(), &skipped)
+            self.story.play_once((self.instance, None), self.limits, ended.to_vec(), &skipped)
         };
         let is_named = across(play, stuck).any(|wait| wait.is_named && wait.line == line && is_ended(wait))
             || other.ended[play.ended.len()..].iter().any(|ended| !ended.is_election && ended.line == line);

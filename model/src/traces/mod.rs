@@ -30,26 +30,26 @@ use fencepost_core::protocols::replication::Replication;
 use fencepost_core::protocols::tiering::Tiering;
 use fencepost_core::protocols::tla::{Tla, async_isr::AsyncIsr, variants};
 use fencepost_core::registry::traces::{Exporter, exporter};
-use fencepost_core::registry::{Entry, Subject};
+use fencepost_core::registry::{Entry, ModelInstance};
 use fencepost_fixtures::{Document, TraceId};
 
 use self::replication::convergence;
 
 /// Returns the exporter of a configuration.
 #[must_use]
-pub fn of(subject: &dyn Subject) -> Box<dyn Exporter + '_> {
-    match subject.model() {
-        "fencing" => exporter::<Fencing, fencing::Traces>(subject),
-        "compaction" => exporter::<Compaction, compaction::Traces>(subject),
-        "replication" => exporter::<Replication, replication::Traces>(subject),
-        "consumer" => exporter::<Consumer, consumer::Traces>(subject),
-        "classic" => exporter::<Classic, classic::Traces>(subject),
-        "gaps" => exporter::<Gaps, gaps::Traces>(subject),
-        "controller" => exporter::<Controller, controller::Traces>(subject),
-        "tiering" => exporter::<Tiering, tiering::Traces>(subject),
-        "tla-parity" => exporter::<Tla<variants::Replication>, Tla<variants::Replication>>(subject),
-        "tla-parity-async-isr" => exporter::<Tla<AsyncIsr>, Tla<AsyncIsr>>(subject),
-        _ => subject.own_exporter().expect("every built-in model is listed here"),
+pub fn of(instance: &dyn ModelInstance) -> Box<dyn Exporter + '_> {
+    match instance.model() {
+        "fencing" => exporter::<Fencing, fencing::Traces>(instance),
+        "compaction" => exporter::<Compaction, compaction::Traces>(instance),
+        "replication" => exporter::<Replication, replication::Traces>(instance),
+        "consumer" => exporter::<Consumer, consumer::Traces>(instance),
+        "classic" => exporter::<Classic, classic::Traces>(instance),
+        "gaps" => exporter::<Gaps, gaps::Traces>(instance),
+        "controller" => exporter::<Controller, controller::Traces>(instance),
+        "tiering" => exporter::<Tiering, tiering::Traces>(instance),
+        "tla-parity" => exporter::<Tla<variants::Replication>, Tla<variants::Replication>>(instance),
+        "tla-parity-async-isr" => exporter::<Tla<AsyncIsr>, Tla<AsyncIsr>>(instance),
+        _ => instance.own_exporter().expect("every built-in model is listed here"),
     }
 }
 
@@ -79,7 +79,7 @@ mod tests {
     #[test]
     fn every_built_in_model_writes_a_random_path_unless_it_is_a_port() {
         for entry in Registry::shipped().protocols {
-            let trace = super::of(entry.subjects[0].as_ref()).simulated(0, 0, 8);
+            let trace = super::of(entry.instances[0].as_ref()).simulated(0, 0, 8);
             assert_eq!(trace.is_ok(), !entry.name.starts_with("tla-"), "{}: {trace:?}", entry.name);
         }
     }

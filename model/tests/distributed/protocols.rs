@@ -43,8 +43,8 @@ fn outcome(running: Running, report: &Path) -> Vec<[Value; 6]> {
 fn assert_the_same_on(entry: &Entry) {
     let protocol = entry.name;
     let matrix = Matrix::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix"), protocol).expect("a matrix");
-    let smoke = entry.subjects.iter().filter(|subject| subject.tier() == Tier::Smoke);
-    let mut names: Vec<_> = smoke.map(|subject| subject.name()).collect();
+    let smoke = entry.instances.iter().filter(|instance| instance.tier() == Tier::Smoke);
+    let mut names: Vec<_> = smoke.map(|instance| instance.name()).collect();
     assert!(!names.is_empty(), "{protocol} has default configurations");
     let states = |name: &str| matrix.row(name).expect("a row").unique;
     // The dataflow sees only bytes, so one large configuration per model's encoding is enough.

@@ -30,9 +30,9 @@ fn a_check_reports_the_shortest_steps() {
 #[test]
 fn the_panic_of_a_walk_has_its_configuration_and_its_steps() {
     WRONG_DESK.set(Rule::Naive);
-    let subject = registry().resolve("toy/careless/one-ask").expect("a configuration");
-    let walks = || subject.sample(&Indices(vec![0]), &mut Random::new(0, 0), 1000, 0, &Limits::default()).walks;
+    let instance = registry().resolve("toy/careless/one-ask").expect("a configuration");
+    let walks = || instance.sample(&Indices(vec![0]), &mut Random::new(0, 0), 1000, 0, &Limits::default()).walks;
     let failed = FailedAssertion::of(&*catch_unwind(AssertUnwindSafe(walks)).expect_err("the assertion fails"));
-    assert_eq!(failed.configuration, subject.name());
+    assert_eq!(failed.configuration, instance.name());
     assert!(failed.steps.len() >= 4 && failed.steps[failed.steps.len() - 1].starts_with("Ask of"), "{failed}");
 }

@@ -36,10 +36,10 @@ fn the_page_opens_at_the_last_state_with_the_violated_property_and_the_diagram()
         return;
     }
     let registry = crate::toy::registry();
-    let subject = Arc::clone(registry.find("toy/careless/one-ask").expect("a configuration"));
-    let path = subject.shortest(0, &Limits::default(), &Silent).path.expect("two holders");
+    let instance = Arc::clone(registry.find("toy/careless/one-ask").expect("a configuration"));
+    let path = instance.shortest(0, &Limits::default(), &Silent).path.expect("two holders");
     let address = listen("127.0.0.1:0").expect("a free port").1;
-    std::thread::spawn(move || subject.serve(address));
+    std::thread::spawn(move || instance.serve(address));
     let dom = opened(&page(address, &path));
     // The page shows the violation, the last state, the steps, the diagram and the properties.
     assert!(dom.contains("VIOLATES T1 \"one client at most holds the ticket\""), "{dom}");

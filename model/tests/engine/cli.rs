@@ -88,9 +88,9 @@ fn show_fails_without_a_counterexample_a_property_or_a_file() {
 #[test]
 fn a_trace_that_no_longer_fits_is_an_error() {
     let registry = registry();
-    let subject = registry.find("toy/careless/one-ask").expect("a configuration");
+    let instance = registry.find("toy/careless/one-ask").expect("a configuration");
     let path = "0/0/0/0/0/0/0".parse().expect("a path");
-    let yaml = fencepost_model::testing::trace::yaml(subject.as_ref(), &path, "T1").expect("a trace");
+    let yaml = fencepost_model::testing::trace::yaml(instance.as_ref(), &path, "T1").expect("a trace");
     let directory = tempfile::tempdir().expect("a directory");
     let file = directory.path().join("trace.yaml");
     let name = file.to_str().expect("a name");

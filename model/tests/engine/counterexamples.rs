@@ -123,10 +123,10 @@ fn a_random_path_of_every_configuration_can_be_shown() {
     fn check<P: Catalogue>(registry: &Registry) {
         for (seed, configuration) in (0..).zip(P::configurations()) {
             let path = random_path(&configuration.protocol, seed, 0, 30);
-            let subject = registry.find(&configuration.name).expect("a configuration");
-            let svg = subject.timeline(&path).expect("it fits").svg(None);
+            let instance = registry.find(&configuration.name).expect("a configuration");
+            let svg = instance.timeline(&path).expect("it fits").svg(None);
             assert_eq!(svg.matches("band step").count(), path.steps(), "{}", configuration.name);
-            assert!(show::text(subject.as_ref(), &path, None).expect("it fits").contains("initial state"));
+            assert!(show::text(instance.as_ref(), &path, None).expect("it fits").contains("initial state"));
         }
     }
     let registry = Registry::shipped();

@@ -84,12 +84,12 @@ fn the_symbolic_search_runs_until_the_time_limit() {
 
 #[test]
 fn a_symbolic_search_that_is_cut_short_has_every_violation_up_to_its_depth() {
-    let (subject, limits) = (Registry::shipped().resolve(HUGE).expect("a configuration"), Limits::default());
-    let zombie_commit = subject.find_property("S3").expect("a property");
+    let (instance, limits) = (Registry::shipped().resolve(HUGE).expect("a configuration"), Limits::default());
+    let zombie_commit = instance.find_property("S3").expect("a property");
     effort::set_prices(Prices { diagram_ns: 80, ..Prices::default() });
     let found = [20, 100, 1000].map(|milliseconds| {
         let request = Request { strategy: Strategy::Beyond(100), ..Request::new(&limits, &Silent) };
-        let space = subject.state_space().expect("a search");
+        let space = instance.state_space().expect("a search");
         let survey = effort::within(Duration::from_millis(milliseconds), || space.survey(&request));
         assert!(survey.cut == Some(StopReason::Time) && survey.symbolic.is_some());
         let is_deep_enough = survey.counted().progress.depth > 11;

@@ -4,7 +4,7 @@ use std::fs;
 
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::release::fixes;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
@@ -104,10 +104,10 @@ fn a_release_that_fixes_a_finding_leaves_the_older_ones_unchanged() {
 fn a_fix_keeps_the_bounds_and_the_full_name_keeps_the_fix() {
     let registry = Registry::shipped();
     let build = |name: &str| {
-        let custom = registry.customize(&Question::parse(name).expect("a name")).expect(name);
+        let config = registry.configure(&Question::parse(name).expect("a name")).expect(name);
         let values =
-            [custom.bounds, custom.rules].map(|keys| keys.into_iter().map(|key| key.value).collect::<Vec<_>>());
-        (custom.subject.name().to_owned(), values)
+            [config.bounds, config.rules].map(|keys| keys.into_iter().map(|key| key.value).collect::<Vec<_>>());
+        (config.instance.name().to_owned(), values)
     };
     for bug in &history().bugs {
         let Some([bounds, _]) = &bug.shown_by else { continue };

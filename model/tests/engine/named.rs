@@ -58,9 +58,11 @@ fn announcement(folder: &Folder, name: &str) -> String {
 
 fn assert_own_statements(page: &str, name: &str) {
     let registry = Registry::shipped();
-    let subjects = registry.protocols.iter().map(|entry| &entry.subjects[0]);
-    let own: Vec<_> = subjects
-        .flat_map(|subject| subject.properties().into_iter().map(|one| (subject.property_name(one.id), one.statement)))
+    let instances = registry.protocols.iter().map(|entry| &entry.instances[0]);
+    let own: Vec<_> = instances
+        .flat_map(|instance| {
+            instance.properties().into_iter().map(|one| (instance.property_name(one.id), one.statement))
+        })
         .map(|(name, statement)| format!("{name}: {statement}."))
         .collect();
     let escapes = [("&#x27;", "'"), ("&#x2f;", "/"), ("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];

@@ -1,6 +1,6 @@
 //! Tests of globs, name suggestions and property names.
 
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{Registry, UnknownName, matches};
 
@@ -35,9 +35,9 @@ fn suggestions_are_sorted_by_similarity() {
 fn every_property_has_its_own_name() {
     let mut names = std::collections::BTreeMap::new();
     for entry in Registry::shipped().protocols {
-        let subject = &entry.subjects[0];
-        for property in subject.properties() {
-            let name = subject.property_name(property.id);
+        let instance = &entry.instances[0];
+        for property in instance.properties() {
+            let name = instance.property_name(property.id);
             // A classic group shares properties with the fencing model, under the same ids.
             let is_shared = |other| entry.name == "classic" && other == ("fencing", property.id);
             assert!(
@@ -52,10 +52,10 @@ fn every_property_has_its_own_name() {
 #[test]
 fn a_name_of_bounds_has_one_meaning() {
     let (registry, mut meanings) = (Registry::shipped(), std::collections::BTreeMap::<_, Vec<_>>::new());
-    for subject in registry.subjects() {
-        let custom = registry.customize(&Question::parse(subject.name()).unwrap()).unwrap();
-        let values: Vec<_> = custom.bounds.into_iter().map(|key| key.value).collect();
-        let known = meanings.entry(format!("{}/{}", custom.protocol, Name::of(subject.name()).bounds)).or_default();
+    for instance in registry.instances() {
+        let config = registry.configure(&Question::parse(instance.name()).unwrap()).unwrap();
+        let values: Vec<_> = config.bounds.into_iter().map(|key| key.value).collect();
+        let known = meanings.entry(format!("{}/{}", config.protocol, Name::of(instance.name()).bounds)).or_default();
         if !known.contains(&values) {
             known.push(values);
         }

@@ -5,7 +5,7 @@ use std::fmt;
 
 use clap::Parser;
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Protocol, Tier};
 use fencepost_model::engine::world::WorldState;
 use fencepost_model::registry::Registry;
@@ -101,9 +101,9 @@ fn registries() -> [Registry; 2] {
 #[test]
 fn it_has_none_of_the_built_in_keys_releases_and_findings() {
     let with_key = Question::parse(&format!("{}:commits=1", name())).expect("a name");
-    assert!(Registry::shipped().customize(&with_key).is_ok());
+    assert!(Registry::shipped().configure(&with_key).is_ok());
     for registry in registries() {
-        let error = registry.customize(&with_key).err().expect("it has no keys").to_string();
+        let error = registry.configure(&with_key).err().expect("it has no keys").to_string();
         assert!(error.contains("has no keys"), "{error}");
         assert!(registry.resolve("fencing/4.3/general").is_err());
         assert!(registry.finding(FINDING).is_none());

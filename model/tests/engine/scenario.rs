@@ -68,8 +68,8 @@ fn an_own_invariant_gets_the_path_of_the_property_that_it_restates() {
             let [a, b] = state.actors.brokers() else { panic!("there are two brokers") };
             a.acked != 0 && b.leads() && b.log.end == 0
         });
-        let (subject, found) = found.expect("a configuration");
-        let built_in = subject.shortest(subject.find_property("P1d").expect("a property"), &limits, &Silent);
+        let (instance, found) = found.expect("a configuration");
+        let built_in = instance.shortest(instance.find_property("P1d").expect("a property"), &limits, &Silent);
         assert_eq!(found.path, Some(built_in.path.expect("an unclean election loses a record")));
     }
 }

@@ -6,32 +6,32 @@ use fencepost_core::drawing::diagram;
 use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::path::{Indices, walk};
 use fencepost_core::engine::world::World;
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 use fencepost_model::render::show;
 use fencepost_model::testing::trace;
 use fencepost_model::testing::{ServeError, listen, page};
 
 use crate::toy::{Rule, Toy, registry};
 
-fn counterexample(subject: &dyn Subject) -> Indices {
-    subject.shortest(0, &Limits::default(), &Silent).path.expect("two holders")
+fn counterexample(instance: &dyn ModelInstance) -> Indices {
+    instance.shortest(0, &Limits::default(), &Silent).path.expect("two holders")
 }
 
 #[test]
 fn a_counterexample_is_shown_in_three_formats() {
     let registry = registry();
-    let subject = registry.find("toy/careless/one-ask").expect("a configuration");
-    let path = counterexample(subject.as_ref());
-    insta::assert_snapshot!("text", show::text(subject.as_ref(), &path, Some("T1")).expect("text"));
-    insta::assert_snapshot!("mermaid", subject.mermaid(&path).expect("a diagram"));
-    insta::assert_snapshot!("yaml", trace::yaml(subject.as_ref(), &path, "T1").expect("a trace"));
+    let instance = registry.find("toy/careless/one-ask").expect("a configuration");
+    let path = counterexample(instance.as_ref());
+    insta::assert_snapshot!("text", show::text(instance.as_ref(), &path, Some("T1")).expect("text"));
+    insta::assert_snapshot!("mermaid", instance.mermaid(&path).expect("a diagram"));
+    insta::assert_snapshot!("yaml", trace::yaml(instance.as_ref(), &path, "T1").expect("a trace"));
 }
 
 #[test]
 fn a_diagram_has_an_arrow_for_each_message_and_says_what_is_violated() {
     let registry = registry();
-    let subject = registry.find("toy/careless/one-ask").expect("a configuration");
-    let svg = subject.timeline(&counterexample(subject.as_ref())).expect("a path").svg(None);
+    let instance = registry.find("toy/careless/one-ask").expect("a configuration");
+    let svg = instance.timeline(&counterexample(instance.as_ref())).expect("a path").svg(None);
     assert_eq!(svg.matches("class=\"message\"").count(), 4, "two requests and two answers");
     assert_eq!(svg.matches("class=\"event\"").count(), 2, "each client asks once");
     assert!(svg.contains("violates T1: one client at most holds the ticket"));
@@ -43,21 +43,21 @@ fn a_diagram_has_an_arrow_for_each_message_and_says_what_is_violated() {
 #[test]
 fn a_lost_message_and_one_under_way_do_not_arrive_in_a_diagram() {
     let registry = registry();
-    let subject = registry.find("toy/polite/lossy").expect("a configuration");
+    let instance = registry.find("toy/polite/lossy").expect("a configuration");
     // Both clients send a request. Client 1's is lost, and client 2's is still in flight.
     let path = "0/0/2/0".parse().expect("a path");
-    let svg = subject.timeline(&path).expect("a path").svg(None);
+    let svg = instance.timeline(&path).expect("a path").svg(None);
     let count = |class: &str| svg.matches(&format!("class=\"{class}\"")).count();
     assert_eq!((count("message"), count("lost"), count("flying")), (0, 1, 1));
-    insta::assert_snapshot!("mermaid_lost", subject.mermaid(&path).expect("a diagram"));
+    insta::assert_snapshot!("mermaid_lost", instance.mermaid(&path).expect("a diagram"));
 }
 
 #[test]
 fn the_seed_and_number_determine_a_random_behaviour() {
     let registry = registry();
-    let subject = registry.find("toy/polite/three-asks").expect("a configuration");
+    let instance = registry.find("toy/polite/three-asks").expect("a configuration");
     let behaviour =
-        |seed, number| fencepost_model::traces::of(subject.as_ref()).simulated(seed, number, 12).expect("a trace");
+        |seed, number| fencepost_model::traces::of(instance.as_ref()).simulated(seed, number, 12).expect("a trace");
     assert_eq!(behaviour(7, 3), behaviour(7, 3));
     assert_ne!(behaviour(7, 3), behaviour(7, 4));
     assert_ne!(behaviour(7, 3), behaviour(8, 3));

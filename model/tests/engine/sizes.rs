@@ -8,7 +8,7 @@ use fencepost_core::engine::keys::text;
 use fencepost_core::engine::limits::{Limits, Progress, StopReason};
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::variants::history::history;
 use fencepost_model::testing::check::Options;
 use fencepost_model::testing::check::Watcher;
@@ -32,7 +32,7 @@ fn random_bounds(name: &str, random: &mut Random, registry: &Registry) -> Option
     let (code, listed) = Folder::new().run(&format!("check --list {name} 2>/dev/null"));
     let names: Vec<_> = listed.lines().filter_map(|line| line.split_whitespace().nth(1)).collect();
     let configuration = names.iter().find(|word| code == 0 && word.contains('/'))?;
-    let keys = registry.customize(&Question::parse(configuration).expect("a name")).expect("a configuration").bounds;
+    let keys = registry.configure(&Question::parse(configuration).expect("a name")).expect("a configuration").bounds;
     let mut flags = String::new();
     for _ in 0..*random.pick(&[1, 1, 2]) {
         // The keys that are on decide more than the many that are off.
@@ -148,7 +148,7 @@ impl Watcher for Impatient {
 fn every_question_gets_a_short_search_before_any_gets_a_long_one() {
     let (registry, limits) = (Registry::shipped(), Limits::default());
     let item = |name: &str| Item {
-        subject: registry.resolve(name).expect("a name"),
+        instance: registry.resolve(name).expect("a name"),
         protocol: "fencing",
         row: None,
         weight: u64::MAX,
@@ -164,7 +164,7 @@ fn every_question_gets_a_short_search_before_any_gets_a_long_one() {
     let results = execute(&items, &options, false, &watcher);
     let cuts: Vec<_> = results.iter().map(|one| one.counted.as_ref().expect("a count").cut).collect();
     assert_eq!(cuts, [Some(StopReason::Interrupted), Some(StopReason::Interrupted), None]);
-    let rejected = &results[1].shortest[&items[1].subject.find_property("S4").expect("a property")];
+    let rejected = &results[1].shortest[&items[1].instance.find_property("S4").expect("a property")];
     assert_eq!((rejected.path.as_ref().map(|path| path.0.len() - 1), rejected.cut), (Some(6), None));
 }
 
@@ -173,7 +173,7 @@ fn with_a_time_limit_a_starter_question_ends_before_a_large_one_gets_the_rest() 
     let deadline = Some(Instant::now() + Duration::from_secs(3600));
     let (registry, limits) = (Registry::shipped(), Limits { deadline, ..Limits::default() });
     let item = |(protocol, name)| Item {
-        subject: registry.resolve(name).expect("a name"),
+        instance: registry.resolve(name).expect("a name"),
         protocol,
         row: None,
         weight: u64::MAX,

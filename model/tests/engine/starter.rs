@@ -79,8 +79,9 @@ fn the_starters_reject_the_designs_before_the_five_kips() {
         ("compaction/segment-mtime", "delete-retention-honoured"),
         ("fencing/kafka-4.2", "owner-commit-accepted"),
     ] {
-        let subject = registry.resolve(&format!("{design}/starter-2")).expect("a configuration");
-        let found = subject.shortest(subject.find_property(property).expect("a property"), &Limits::default(), &Silent);
+        let instance = registry.resolve(&format!("{design}/starter-2")).expect("a configuration");
+        let found =
+            instance.shortest(instance.find_property(property).expect("a property"), &Limits::default(), &Silent);
         assert!(found.path.is_some(), "{design}");
     }
 }

@@ -21,8 +21,8 @@ const MOST_STATES: usize = 3_000_000;
 static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
 fn graph(name: &str) -> Graph {
-    let subject = REGISTRY.resolve(name).unwrap_or_else(|error| panic!("{name}: {error}"));
-    subject.graph(MOST_STATES).unwrap_or_else(|| panic!("{name} is too large"))
+    let instance = REGISTRY.resolve(name).unwrap_or_else(|error| panic!("{name}: {error}"));
+    instance.graph(MOST_STATES).unwrap_or_else(|| panic!("{name} is too large"))
 }
 
 /// Compares a configuration with the same one under these changes, such as `:rule.elr_drains=true`.

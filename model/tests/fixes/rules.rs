@@ -2,7 +2,7 @@
 
 use fencepost_core::engine::keys::text;
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 
 use crate::{MODELS, REGISTRY};
 
@@ -18,8 +18,8 @@ pub(crate) struct Fix {
 /// The value of every rule in a variant, as `KEY=VALUE`.
 pub(crate) fn rules_of(model: &str, variant: &str) -> Vec<String> {
     let question = Question { base: format!("{model}/{variant}/general"), ..Question::default() };
-    let custom = REGISTRY.customize(&question).expect("every model has these bounds");
-    custom.rules.iter().map(|rule| format!("{}={}", rule.name, text(&rule.value))).collect()
+    let config = REGISTRY.configure(&question).expect("every model has these bounds");
+    config.rules.iter().map(|rule| format!("{}={}", rule.name, text(&rule.value))).collect()
 }
 
 fn joined((key, value): (&str, &str)) -> String {

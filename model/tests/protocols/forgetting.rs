@@ -7,8 +7,8 @@ use fencepost_core::engine::flags::ones;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
-use fencepost_core::registry::custom::{Custom, Question};
-use fencepost_core::registry::{Registry, Subject};
+use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_core::registry::{ModelInstance, Registry};
 use proptest::prelude::{ProptestConfig, any, prop, proptest};
 use proptest::sample::Index;
 
@@ -22,31 +22,31 @@ static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 /// The choices of a key and of its value.
 type Change = (Index, Index);
 
-fn custom(name: &str) -> Option<Custom> {
-    REGISTRY.customize(&Question::parse(name).expect("a well-formed name")).ok()
+fn config(name: &str) -> Option<ResolvedConfig> {
+    REGISTRY.configure(&Question::parse(name).expect("a well-formed name")).ok()
 }
 
 /// A registered configuration of the model, with those changes that the model accepts.
-fn question(model: &str, (base, has_mutant): (Index, bool), changes: &[Change]) -> Custom {
+fn question(model: &str, (base, has_mutant): (Index, bool), changes: &[Change]) -> ResolvedConfig {
     let fits = |name: &&str| name.starts_with(model) && name.contains('+') == has_mutant && !name.contains("/tla-");
     let names: Vec<_> =
-        REGISTRY.subjects().filter(|one| one.walks().is_none()).map(|one| one.name()).filter(fits).collect();
-    changes.iter().fold(custom(names[base.index(names.len())]).expect("it is registered"), |current, (key, value)| {
+        REGISTRY.instances().filter(|one| one.walks().is_none()).map(|one| one.name()).filter(fits).collect();
+    changes.iter().fold(config(names[base.index(names.len())]).expect("it is registered"), |current, (key, value)| {
         let key = key.get(&current.bounds);
         let schema = key.schema();
         let schema = schema.get("anyOf").map_or(&schema, |options| &options[0]);
         let options = schema.get("items").unwrap_or(schema)["enum"].as_array();
         let value = options.map_or_else(|| value.index(4).to_string(), |options| text(value.get(options)));
-        custom(&format!("{}:{}={value}", current.subject.name(), key.name)).unwrap_or(current)
+        config(&format!("{}:{}={value}", current.instance.name(), key.name)).unwrap_or(current)
     })
 }
 
 /// Compares a search that forgets for these properties with the `full` one.
-fn compare(subject: &dyn Subject, full: &SearchResult, properties: u64, strategy: Strategy) {
-    let (name, expected) = (subject.name(), full.counted());
+fn compare(instance: &dyn ModelInstance, full: &SearchResult, properties: u64, strategy: Strategy) {
+    let (name, expected) = (instance.name(), full.counted());
     let limits = Limits { states: expected.cut.map(|_| STATES), ..Limits::default() };
     let request = Request { properties, strategy, forgets: true, ..Request::new(&limits, &Silent) };
-    let lean = subject.state_space().expect(name).survey(&request);
+    let lean = instance.state_space().expect(name).survey(&request);
     let found = lean.counted();
     assert!(found.cut.is_none() || found.cut == expected.cut, "{name} ends with {:?}", found.cut);
     // A search that was cut short has checked the paths of fewer steps than this.
@@ -54,32 +54,32 @@ fn compare(subject: &dyn Subject, full: &SearchResult, properties: u64, strategy
     for index in ones(properties) {
         let [path, lean_path] = [full, &lean]
             .map(|one| one.violation(index).filter(|path| depth.is_none_or(|depth| (path.steps() as u64) < depth)));
-        assert_eq!(lean_path, path, "{name}: {}", subject.properties()[index].id);
+        assert_eq!(lean_path, path, "{name}: {}", instance.properties()[index].id);
     }
     if expected.cut.is_none() {
-        let judged = properties | u64::MAX << subject.properties().len();
+        let judged = properties | u64::MAX << instance.properties().len();
         assert_eq!(found.failed & properties, expected.failed & properties, "{name}: the violated properties");
         assert_eq!(found.applied & judged, expected.applied & judged, "{name}: the exercised ones and the conditions");
     }
 }
 
 /// `rows` chooses the properties of a table.
-fn check(subject: &dyn Subject, rows: &[Index]) {
-    let (name, count) = (subject.name(), subject.properties().len());
+fn check(instance: &dyn ModelInstance, rows: &[Index]) {
+    let (name, count) = (instance.name(), instance.properties().len());
     let limits = Limits { states: Some(STATES), ..Limits::default() };
-    let full = subject.state_space().expect(name).survey(&Request::new(&limits, &Silent));
+    let full = instance.state_space().expect(name).survey(&Request::new(&limits, &Silent));
     let table = rows.iter().fold(0, |bits, row| bits | 1 << row.index(count));
     // A property that holds would also hold if a search lost all its data.
     let violated: Vec<_> = ones(full.counted().failed).collect();
     let alone = (!violated.is_empty()).then(|| 1 << rows[0].get(&violated));
     for properties in [(1 << count) - 1, table].into_iter().chain(alone) {
-        compare(subject, &full, properties, Strategy::Explicit);
+        compare(instance, &full, properties, Strategy::Explicit);
         // The symbolic search has no first states.
         if full.cut.is_none() {
-            compare(subject, &full, properties, Strategy::Symbolic);
+            compare(instance, &full, properties, Strategy::Symbolic);
         }
     }
-    assert_eq!(subject.state_space().expect(name).audit(AUDITED_STATES, false).err(), None, "{name}");
+    assert_eq!(instance.state_space().expect(name).audit(AUDITED_STATES, false).err(), None, "{name}");
 }
 
 macro_rules! law {
@@ -99,7 +99,7 @@ macro_rules! law {
                     changes in prop::collection::vec(any::<Change>(), 0..5),
                     rows in prop::collection::vec(any::<Index>(), 1..4),
                 ) {
-                    check(question($model, base, &changes).subject.as_ref(), &rows);
+                    check(question($model, base, &changes).instance.as_ref(), &rows);
                 }
             )*
         }

@@ -13,7 +13,7 @@ pub(crate) fn matrix(protocol: &str) -> Matrix {
 fn a_violated_property_counts_as_exercised() {
     for entry in Registry::shipped().protocols {
         let matrix = matrix(entry.name);
-        assert_eq!(matrix.rows.len(), entry.subjects.len());
+        assert_eq!(matrix.rows.len(), entry.instances.len());
         for row in matrix.rows {
             let both: Vec<_> = row.vacuous.iter().filter(|id| row.fails.contains_key(*id)).collect();
             assert!(both.is_empty(), "{}: `applies` of {both:?} is false in a violating state", row.configuration);
@@ -117,9 +117,9 @@ fn every_property_holds_in_one_configuration_and_fails_in_another_or_for_a_corru
     for entry in Registry::shipped().protocols.iter().filter(|entry| !entry.name.starts_with("tla-parity")) {
         let rows = matrix(entry.name).rows;
         let corruptions = std::fs::read_to_string(format!("core/src/harness/{}/corruptions.rs", entry.name));
-        let (corruptions, subject) = (corruptions.expect("each model has its corruptions"), &entry.subjects[0]);
-        for property in subject.properties() {
-            let (id, name) = (property.id.to_owned(), subject.property_name(property.id));
+        let (corruptions, instance) = (corruptions.expect("each model has its corruptions"), &entry.instances[0]);
+        for property in instance.properties() {
+            let (id, name) = (property.id.to_owned(), instance.property_name(property.id));
             let mut unviolated = rows.iter().filter(|row| row.simulated.is_none() && !row.fails.contains_key(&id));
             if unviolated.all(|row| row.vacuous.contains(&id)) {
                 gaps.push(format!("{} {id} never holds", entry.name));

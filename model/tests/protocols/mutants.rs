@@ -125,8 +125,8 @@ fn a_mutant_of_tiered_storage_stays_planted_in_other_bounds() {
     let registry = fencepost_core::registry::Registry::shipped();
     let bootstrap_ends_in_isr = "0/1/0/0/0/0".parse().expect("a path");
     let is_violated = |design: &str| {
-        let subject = registry.resolve(&format!("tiering/{design}/general:outside=1:uploaded=1")).expect("a name");
-        !subject.violated(&bootstrap_ends_in_isr).expect("it fits").is_empty()
+        let instance = registry.resolve(&format!("tiering/{design}/general:outside=1:uploaded=1")).expect("a name");
+        !instance.violated(&bootstrap_ends_in_isr).expect("it fits").is_empty()
     };
     assert!(is_violated("fixed+bootstrap-skips-epochs") && !is_violated("fixed"));
 }

@@ -223,8 +223,8 @@ fn a_handler_asks_the_set_of_bugs() {
 
 #[test]
 fn every_shipped_property_is_declared_for_the_caches() {
-    for subject in Registry::shipped().protocols.iter().flat_map(|entry| &entry.subjects) {
-        let obstacle = subject.state_space().and_then(|space| space.symbolic_obstacle()).unwrap_or_default();
-        assert!(!obstacle.contains("declared_properties"), "{}: {obstacle}", subject.name());
+    for instance in Registry::shipped().protocols.iter().flat_map(|entry| &entry.instances) {
+        let obstacle = instance.state_space().and_then(|space| space.symbolic_obstacle()).unwrap_or_default();
+        assert!(!obstacle.contains("declared_properties"), "{}: {obstacle}", instance.name());
     }
 }

@@ -9,7 +9,7 @@ use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::engine::runs::Order;
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use serde_json::Value;
@@ -20,32 +20,32 @@ type Change = (Index, Index, u16);
 
 static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
-fn custom(name: &str) -> Result<Custom, QuestionError> {
-    REGISTRY.customize(&Question::parse(name).expect("a well-formed name"))
+fn config(name: &str) -> Result<ResolvedConfig, QuestionError> {
+    REGISTRY.configure(&Question::parse(name).expect("a well-formed name"))
 }
 
 #[test]
 fn every_registered_configuration_is_within_the_limits_and_keeps_its_name() {
-    for name in REGISTRY.subjects().map(|subject| subject.name()) {
-        assert_eq!(custom(name).expect(name).subject.name(), name);
+    for name in REGISTRY.instances().map(|instance| instance.name()) {
+        assert_eq!(config(name).expect(name).instance.name(), name);
     }
 }
 
 /// Applies changes to one configuration, and takes walks with a seed.
 fn check(base: &str, changes: &[Change], seed: u64) {
-    let mut current = custom(base).expect(base);
+    let mut current = config(base).expect(base);
     for &(key, pick, wild) in changes {
         let at = key.index(current.bounds.len());
         let value = candidate(&current.bounds[at].schema(), pick, wild);
-        let name = format!("{}:{}={value}", current.subject.name(), current.bounds[at].name);
-        if let Ok(changed) = custom(&name) {
+        let name = format!("{}:{}={value}", current.instance.name(), current.bounds[at].name);
+        if let Ok(changed) = config(&name) {
             assert!(text(&changed.bounds[at].value).split(',').all(|stored| stored == value), "{name}");
             current = changed;
         }
     }
-    let name = current.subject.name();
-    assert_eq!(values(&custom(name).expect(name).bounds), values(&current.bounds));
-    let with_walks = |walks| current.subject.with_walks(name.to_owned(), walks);
+    let name = current.instance.name();
+    assert_eq!(values(&config(name).expect(name).bounds), values(&current.bounds));
+    let with_walks = |walks| current.instance.with_walks(name.to_owned(), walks);
     let sampled = with_walks(Some(Walks { seed, number: 3, steps: 200 }));
     let walk = || sampled.count(Order::BreadthFirst, 1, &Limits::default(), &Silent);
     assert!(catch_unwind(AssertUnwindSafe(walk)).is_ok(), "{name}");
@@ -58,7 +58,7 @@ fn values(keys: &[About]) -> Vec<(String, String)> {
 
 #[test]
 fn the_limit_on_epochs_counts_those_that_a_mutant_adds() {
-    let refused = custom("fencing/fixed+refusal-bumps/fail-over-and-session-timer:sessions=6").err();
+    let refused = config("fencing/fixed+refusal-bumps/fail-over-and-session-timer:sessions=6").err();
     assert!(refused.expect("an error").to_string().contains("allowed: 1 to 14"));
 }
 
@@ -79,7 +79,7 @@ proptest! {
     /// The models assert that what they pack fits, and test builds also check for overflow.
     #[test]
     fn random_bounds_are_refused_or_never_wrap(base: Index, changes in prop::collection::vec(any::<Change>(), 1..10), seed: u64) {
-        let subjects: Vec<_> = REGISTRY.subjects().collect();
-        check(base.get(&subjects).name(), &changes, seed);
+        let instances: Vec<_> = REGISTRY.instances().collect();
+        check(base.get(&instances).name(), &changes, seed);
     }
 }

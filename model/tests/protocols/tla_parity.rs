@@ -168,8 +168,8 @@ fn the_isr_can_become_empty_if_there_is_one_epoch_per_replica() {
 
 fn count(name: &str) -> (u64, u64, u64) {
     let registry = Registry::shipped();
-    let subject = registry.find(&full(name)).expect(name);
-    let counted = subject.count(Order::BreadthFirst, 1, &Limits::default(), &Silent);
+    let instance = registry.find(&full(name)).expect(name);
+    let counted = instance.count(Order::BreadthFirst, 1, &Limits::default(), &Silent);
     assert_eq!(counted.cut, None);
     (counted.progress.unique, counted.progress.generated, counted.progress.depth)
 }
@@ -219,11 +219,11 @@ fn tlc_also_counts_the_successors_that_a_constraint_discards() {
 fn shortest_traces(chosen: impl Fn(&str, u64) -> bool) {
     let registry = Registry::shipped();
     for (name, property, states) in FAILS.iter().filter(|(name, _, states)| chosen(name, *states)) {
-        let subject = registry.find(&full(name)).expect(name);
-        let index = subject.properties().iter().position(|claim| claim.id == *property).expect(property);
-        let path = subject.shortest(index, &Limits::default(), &Silent).path.expect("a violation");
+        let instance = registry.find(&full(name)).expect(name);
+        let index = instance.properties().iter().position(|claim| claim.id == *property).expect(property);
+        let path = instance.shortest(index, &Limits::default(), &Silent).path.expect("a violation");
         assert_eq!(path.steps() as u64 + 1, *states, "{name} {property}");
-        let violated = subject.violated(&path).expect("a path");
+        let violated = instance.violated(&path).expect("a path");
         assert!(violated.iter().any(|claim| claim.id == *property), "{name} {property}");
     }
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Document, Fixture, TraceId};
 
-use crate::assessment::Subjects;
+use crate::assessment::Requirements;
 use crate::fuzz::promises::Mode;
 use crate::fuzz::promises::file::{Saved, is_history};
 use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces, similar_name};
@@ -71,7 +71,7 @@ impl Selection {
     pub(super) fn into_files(
         self,
         planned: &[Document],
-        subjects: &mut Subjects,
+        requirements: &mut Requirements,
     ) -> (Vec<Document>, Vec<(TraceId, Saved)>) {
         let mut ids: BTreeSet<_> = planned.iter().map(|it| it.header().id.clone()).collect();
         let mut traces = Vec::new();
@@ -83,11 +83,11 @@ impl Selection {
         };
         for Fixture { mut document, source, .. } in self.traces {
             if planned.contains(&document) {
-                subjects.files.entry(source).or_default().push(document.header().id.clone());
+                requirements.files.entry(source).or_default().push(document.header().id.clone());
                 continue;
             }
             document.header_mut().id = unique(document.header().id.as_str());
-            subjects.files.entry(source).or_default().push(document.header().id.clone());
+            requirements.files.entry(source).or_default().push(document.header().id.clone());
             traces.push(document);
         }
         let identify = |saved: Saved| {

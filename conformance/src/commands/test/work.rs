@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::design::Fix;
 use fencepost_fixtures::{Document, TraceId};
 
 use super::plan::{Plan, history_test};
-use crate::assessment::Subjects;
+use crate::assessment::Requirements;
 use crate::assessment::promises::BugTest;
 use crate::commands::judge::Judge;
 use crate::fuzz::is_saved_by_test;
@@ -103,12 +103,12 @@ impl Work {
         mut files: Vec<Document>,
         plan: &Plan<'_>,
         judge: &Judge<'_>,
-        subjects: &mut Subjects,
+        requirements: &mut Requirements,
     ) -> Vec<TraceId> {
         let pairs = of_other_protocol(&files, plan);
         let is_left_out = |id: &TraceId| pairs.iter().any(|pair| pair.contains(id));
         files.retain(|trace| !is_left_out(&trace.header().id));
-        subjects.files.retain(|_, ids| !ids.iter().all(is_left_out));
+        requirements.files.retain(|_, ids| !ids.iter().all(is_left_out));
         for header in files.iter().map(Document::header) {
             let is_sequence = judge.cluster.is_none() && is_saved_by_test(header);
             let design = plan.design_of_sequences(header.protocol).ok().filter(|_| is_sequence);

@@ -29,7 +29,7 @@ use serde::de::DeserializeOwned;
 use self::coordinator::Coordinator;
 use self::file::Saved;
 use self::replicas::Replicas;
-use super::Subject;
+use super::WorkloadKind;
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::replay::harms::Harms;
@@ -45,7 +45,7 @@ pub(crate) trait Judge {
     /// One entry of a saved history: a map with one key.
     type Step: Clone + Serialize + DeserializeOwned;
 
-    const SUBJECT: Subject;
+    const WORKLOAD: WorkloadKind;
     /// What a driver must declare.
     const FEATURES: &'static [Feature];
     /// The default of `--count`.
@@ -70,7 +70,7 @@ pub(crate) trait Judge {
 /// A [`Judge`], without the type of its steps.
 #[derive(Clone, Copy)]
 pub(crate) struct Mode {
-    pub(crate) subject: Subject,
+    pub(crate) workload: WorkloadKind,
     pub(crate) features: &'static [Feature],
     pub(crate) count: u64,
     pub(crate) promises: &'static [Promise],
@@ -89,7 +89,7 @@ impl Mode {
 
     pub(crate) fn of<J: Judge>() -> Self {
         Self {
-            subject: J::SUBJECT,
+            workload: J::WORKLOAD,
             features: J::FEATURES,
             count: J::COUNT,
             promises: J::PROMISES,
@@ -102,7 +102,7 @@ impl Mode {
     }
 
     pub(crate) fn protocol(&self) -> Protocol {
-        self.subject.protocol()
+        self.workload.protocol()
     }
 }
 

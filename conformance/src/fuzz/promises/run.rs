@@ -37,7 +37,7 @@ impl<S: Clone> Tally<S> {
         let is_judged = |name| stage.progress.focus.is_none_or(|focus| focus == name) && is_named(name);
         let promises = J::PROMISES.iter().filter(|it| is_judged(it.name));
         let promises = promises.map(|promise| PromiseResult::new(*promise, stage.allowed)).collect();
-        let judged = Judged::new(J::SUBJECT.protocol(), promises, J::KIPS);
+        let judged = Judged::new(J::WORKLOAD.protocol(), promises, J::KIPS);
         Self { judged, examples: BTreeMap::new(), excused: BTreeMap::new(), refusal: None, without_result: 0 }
     }
 
@@ -131,7 +131,7 @@ pub(super) fn random<J: Judge>(
             Ok(played) => is_whole = tally.add::<J>((seed, index), &history, &played, stage),
             Err(_) if stage.cancelled.load(Ordering::Relaxed) => break,
             Err(fault) => {
-                let saved = output.save(&format!("{}-broken-{seed}", J::SUBJECT), &file::write(None, None, &history));
+                let saved = output.save(&format!("{}-broken-{seed}", J::WORKLOAD), &file::write(None, None, &history));
                 tally.judged.fault = Some((fault.with_seed(seed), saved));
             }
         }
@@ -150,7 +150,7 @@ pub(super) fn random<J: Judge>(
             tally.judged.fault = Some((Fault { message: format!("shrinking stopped: {fault}"), ..fault }, None));
         }
         let text = file::write(Some(promise), example.breach.bug, &example.history);
-        let saved = output.save(&format!("{}-{promise}-{}", J::SUBJECT, example.seed), &text);
+        let saved = output.save(&format!("{}-{promise}-{}", J::WORKLOAD, example.seed), &text);
         example.breach.saved = saved;
     }
     tally.finish(is_whole)

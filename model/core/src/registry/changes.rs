@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use fencepost_fixtures::variants::design::Fix;
 
-use super::custom::QuestionError;
+use super::config::QuestionError;
 use super::{UnknownName, release};
 use crate::engine::keys::{ANY_NAME, About, Key, text};
 

@@ -5,7 +5,7 @@ use fencepost_fixtures::variants::design::Design;
 
 use super::UnknownName;
 use super::changes::{about, apply_bounds};
-use super::custom::QuestionError;
+use super::config::QuestionError;
 use super::names::Name;
 use super::release::{self, Release};
 use super::tables::Tables;

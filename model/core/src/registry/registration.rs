@@ -12,13 +12,13 @@ use crate::engine::survey;
 /// What the registry knows about a protocol beyond its traits.
 #[derive(Clone)]
 pub(super) struct Registration<P> {
-    /// See [`Subject::model`](super::Subject::model).
+    /// See [`ModelInstance::model`](super::ModelInstance::model).
     pub(super) model: &'static str,
     /// Builds the representation of states that the protocol allows.
     pub(super) space: fn(&P) -> StateSpace,
     /// Searches for the runs that tell a story.
     pub(super) play: Option<fn(&P, &Plot<'_>, &Limits) -> Played>,
-    /// See [`Subject::own_exporter`](super::Subject::own_exporter).
+    /// See [`ModelInstance::own_exporter`](super::ModelInstance::own_exporter).
     pub(super) exporter: Option<ExporterOf>,
 }
 

@@ -9,7 +9,7 @@ pub use fencepost_fixtures::variants::design::{FIXED, closest};
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::GENERAL;
-use super::custom::Question;
+use super::config::Question;
 use super::shipped::Shipped;
 use crate::engine::keys::{About, Key, text};
 use crate::findings::{Finding, terms};

@@ -7,7 +7,7 @@ use fencepost_fixtures::variants::history::Bug;
 use serde_json::{Value, json};
 
 use super::changes::{about, apply_rules};
-use super::custom::{Question, QuestionError};
+use super::config::{Question, QuestionError};
 use super::names::Name;
 use super::origin::Origin;
 use super::release::{self, Assumptions, IdleFix};
@@ -30,7 +30,7 @@ pub(super) struct RuleSet<P: Tunable> {
     pub(super) as_variant: Naming,
     /// Its name as a change of its release, if it has one.
     pub(super) as_release: Option<Naming>,
-    /// See the fields of [`Custom`](super::custom::Custom).
+    /// See the fields of [`ResolvedConfig`](super::custom::ResolvedConfig).
     pub(super) changed_rules: Vec<(String, String)>,
     pub(super) notes: Vec<String>,
     pub(super) warnings: Vec<String>,

@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::variants::KafkaRelease;
 
-use super::custom::{Question, QuestionError};
+use super::config::{Question, QuestionError};
 use super::names::Name;
 use super::release::{Release, closest};
 use super::shipped::Shipped;
@@ -25,7 +25,7 @@ pub struct Expanded {
     pub globs: Vec<String>,
     /// Configurations of a release, which are not registered.
     pub names: Vec<String>,
-    /// See [`Custom::assumptions`](super::custom::Custom::assumptions).
+    /// See [`ResolvedConfig::assumptions`](super::custom::ResolvedConfig::assumptions).
     pub assumptions: Vec<String>,
 }
 
@@ -34,7 +34,7 @@ impl Registry {
     #[must_use]
     pub fn finding(&self, name: &str) -> Option<&'static Finding> {
         let finding = Finding::named(name)?;
-        self.subjects().any(|one| one.name() == finding.configuration && one.model() != OWN_MODEL).then_some(finding)
+        self.instances().any(|one| one.name() == finding.configuration && one.model() != OWN_MODEL).then_some(finding)
     }
 
     /// Replaces the name of a finding by that of its configuration.
@@ -54,11 +54,11 @@ impl Registry {
             let variant = fixed.or_else(|| variant_of_release(entry.model(), variant))?;
             Some(format!("{}/{variant}{mutant}/{}", entry.name, bounds.unwrap_or("")))
         });
-        let selects = |glob: &String| self.subjects().any(|subject| matches(glob, subject.name()));
+        let selects = |glob: &String| self.instances().any(|instance| matches(glob, instance.name()));
         let mut globs: Vec<_> = expanded.filter(selects).collect();
         // Keep the glob itself if it selects more, or for the error message.
         let is_missed = |name: &str| matches(glob, name) && !globs.iter().any(|other| matches(other, name));
-        if globs.is_empty() || self.subjects().any(|subject| is_missed(subject.name())) {
+        if globs.is_empty() || self.instances().any(|instance| is_missed(instance.name())) {
             globs.push(glob.to_owned());
         }
         globs
@@ -76,7 +76,7 @@ impl Registry {
         for entry in self.protocols.iter().filter(|entry| matches(protocols, entry.name)) {
             let Some(release) = Release::of(entry.model(), rules) else { continue };
             let is_selected = |name: &&str| bounds.is_empty() || matches(bounds, name);
-            let registered = entry.subjects.iter().map(|subject| (Name::of(subject.name()), subject.tier()));
+            let registered = entry.instances.iter().map(|instance| (Name::of(instance.name()), instance.tier()));
             let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
             let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name);
             let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0].as_str(), Tier::Smoke)));
@@ -85,13 +85,13 @@ impl Registry {
                 registered.map(|(name, tier)| (name.bounds, tier)).chain(of_bugs).filter(|(name, _)| is_selected(name))
             {
                 let base = format!("{}/{rules}/{bounds}", entry.name);
-                let Ok(custom) = Question::parse(&base).and_then(|question| self.customize(&question)) else {
+                let Ok(config) = Question::parse(&base).and_then(|question| self.configure(&question)) else {
                     continue;
                 };
                 let of_variant = format!("{}/{}/{bounds}", entry.name, release.variant);
-                let is_row = custom.equivalent.as_ref() == Some(&of_variant) && entry.subject(&of_variant).is_some();
+                let is_row = config.equivalent.as_ref() == Some(&of_variant) && entry.instance(&of_variant).is_some();
                 differs |= !is_row;
-                expanded.assumptions.extend(custom.assumptions);
+                expanded.assumptions.extend(config.assumptions);
                 // A row that the release leaves unchanged keeps its name, and so its expected verdicts.
                 let name = if is_row { of_variant } else { base };
                 if !names.contains(&name) && (all || tier == Tier::Smoke) {
@@ -122,7 +122,7 @@ impl Registry {
             )
             .into());
         };
-        let names = || entry.subjects.iter().map(|subject| subject.name());
+        let names = || entry.instances.iter().map(|instance| instance.name());
         if entry.shipped.is_some() && names().any(|name| Name::of(name).bounds == GENERAL) {
             return Ok(format!("{design}/{GENERAL}"));
         }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use foldhash::HashMap;
 use serde_json::Value;
 
-use super::custom::{Question, QuestionError};
+use super::config::{Question, QuestionError};
 use super::origin::Origin;
 use super::rule_set::RuleSet;
 use crate::engine::protocol::Configuration;

@@ -1,4 +1,4 @@
-//! Makes a [`Subject`] of any protocol's configuration.
+//! Makes a [`ModelInstance`] of any protocol's configuration.
 
 use std::any::Any;
 use std::net::SocketAddr;
@@ -8,10 +8,10 @@ use stateright::{Model, Property as Always};
 use timely::worker::Worker;
 
 use super::changes::{about, append_changes, apply_bounds, apply_rules};
-use super::custom::{Custom, Question, QuestionError};
+use super::config::{Question, QuestionError, ResolvedConfig};
+use super::instance::{ModelInstance, Property};
 use super::own_question::{self, Wanted};
 use super::registration::Registration;
-use super::subject::{Property, Subject};
 use super::traces::Exporter;
 use crate::drawing::diagram;
 use crate::engine::assertion::{FailedAssertion, within};
@@ -43,7 +43,7 @@ use crate::engine::verbs::{Move, Obstacle, Undone};
 use crate::engine::world::{World, WorldState};
 use crate::engine::{distributed, panic_search, walks};
 
-/// The number of states that [`Subject::identity`] hashes.
+/// The number of states that [`ModelInstance::identity`] hashes.
 const FIRST_STATES: usize = 300;
 
 /// A configuration with the registration of its protocol.
@@ -71,7 +71,7 @@ impl<P: Protocol> Typed<P> {
     }
 }
 
-impl<P: Catalogue> Subject for Typed<P> {
+impl<P: Catalogue> ModelInstance for Typed<P> {
     fn name(&self) -> &str {
         &self.0.name
     }
@@ -115,7 +115,7 @@ impl<P: Catalogue> Subject for Typed<P> {
         self.0.walks.is_none().then(|| (self.1.space)(&self.0.protocol).with_walker(&self.0.protocol))
     }
 
-    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn Subject> {
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn ModelInstance> {
         Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1.clone()))
     }
 
@@ -123,7 +123,7 @@ impl<P: Catalogue> Subject for Typed<P> {
         self.0.protocol.conditions().iter().map(|condition| condition.scope).collect()
     }
 
-    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn ModelInstance>> {
         let protocol = self.0.protocol.without_conditions();
         let dropped = protocol.conditions().is_empty();
         dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1.clone())) as _)
@@ -372,12 +372,12 @@ impl<P: Catalogue> Subject for Typed<P> {
         graph_of(&self.0.protocol, most)
     }
 
-    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, StopReason> {
+    fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason> {
         let other = other.protocol().downcast_ref().expect("both have the same model");
         Pair::new(&self.0.protocol, other).differs(self.0.walks, limits)
     }
 
-    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {
+    fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {
         let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
         let before = about(protocol.adjustable());
         apply_bounds(&question.base, &question.bounds, &mut protocol.adjustable(), &[])?;
@@ -386,7 +386,7 @@ impl<P: Catalogue> Subject for Typed<P> {
         append_changes(&mut name, &before, &bounds);
         let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
         let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
-        let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1.clone()));
-        Ok(Custom::without_rules(subject, P::NAME, bounds))
+        let instance = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1.clone()));
+        Ok(ResolvedConfig::without_rules(instance, P::NAME, bounds))
     }
 }

@@ -88,7 +88,7 @@ impl<'a> Answer<'a> {
                 let expected = if verdict.as_expected { " (expected)" } else { "" };
                 format!(
                     "{} fails in {}{}{expected}",
-                    run.subject.property_title(id),
+                    run.instance.property_title(id),
                     counted(steps),
                     run.length_caveat(id)
                 )
@@ -127,7 +127,7 @@ impl<'a> Answer<'a> {
     pub(super) fn coverage(&self) -> [String; 2] {
         let run = self.run;
         let Some(rest) = run.unviolated.as_ref().filter(|_| run.telling.is_none()) else { return Default::default() };
-        let tried = run.job.custom.as_ref().zip(rest.observed.as_ref()).map(|(custom, seen)| tried(custom, seen));
+        let tried = run.job.config.as_ref().zip(rest.observed.as_ref()).map(|(config, seen)| tried(config, seen));
         let mut absent =
             first_of(&rest.observed.as_ref().map_or_else(|| rest.impossible.clone(), not_tried), 3, "other faults");
         absent.extend(match rest.not_exercised.len() {
@@ -153,7 +153,7 @@ impl<'a> Answer<'a> {
             }
         }
         all.extend(run.judged.warnings.iter().map(|warning| (Caveat::Warning, warning.clone())));
-        let assumed = run.job.custom.iter().flat_map(|custom| custom.notes.clone());
+        let assumed = run.job.config.iter().flat_map(|config| config.notes.clone());
         let notes = assumed.chain(run.telling.as_ref().and_then(Telling::unknown_bugs)).chain(details::remarks(run));
         all.extend(notes.map(|note| (if Some(&note) == measured { Caveat::Unchecked } else { Caveat::Note }, note)));
         all

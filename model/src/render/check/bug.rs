@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use fencepost_core::engine::program;
-use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::config::Question;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 
@@ -42,13 +42,13 @@ impl<'a> Filled<'a> {
     /// The rows are a KIP's promises, or the properties that the bug violates and those that only its fix does. The
     /// user's change adds those that it fixes or breaks.
     fn new(table: &'a Table, bug: &NamedBug, outcome: &'a Outcome) -> Option<Self> {
-        let runs = table.columns.iter().filter_map(|(column, custom)| Some((*column, outcome.column(custom)?)));
+        let runs = table.columns.iter().filter_map(|(column, config)| Some((*column, outcome.column(config)?)));
         let mut filled = Self { table, runs: runs.collect(), rows: IndexSet::new() };
         let (before, with, change) =
             (filled.run(Column::Before)?, filled.run(Column::With), filled.run(Column::Change));
         let names = table.wording.map_or(std::slice::from_ref(&bug.shortest.property), |wording| &wording.properties);
         let id =
-            |name: &String| before.subject.properties()[before.subject.find_property(name).expect("a property")].id;
+            |name: &String| before.instance.properties()[before.instance.find_property(name).expect("a property")].id;
         filled.rows.extend(names.iter().map(id));
         if table.wording.is_none() {
             filled.rows.extend(before.causes.iter().filter(|(_, cause)| bug.is_cause(cause)).map(|(id, _)| id));
@@ -72,8 +72,8 @@ impl<'a> Filled<'a> {
 
     /// What the searches have tried, and the main faults that the last whole one did not have.
     fn coverage(&self) -> (String, Vec<&'static str>) {
-        let (runs, custom) = (self.all(), self.table.before());
-        let extent = match runs[0].subject.walks() {
+        let (runs, config) = (self.all(), self.table.before());
+        let extent = match runs[0].instance.walks() {
             _ if runs.iter().any(|run| run.unviolated.is_none()) => "only some orders".to_owned(),
             Some(walks) => format!("only {} random orders", walks.number),
             None => "every order".to_owned(),
@@ -82,13 +82,13 @@ impl<'a> Filled<'a> {
             // The user can lower another budget that elections need.
             Some((key, words)) => {
                 let at_most = if key == "epochs" && self.table.changes.is_some() { "at most " } else { "" };
-                format!("{at_most}{}{}", total(custom, key), inflected(words, total(custom, key) != 1))
+                format!("{at_most}{}{}", total(config, key), inflected(words, total(config, key) != 1))
             }
             None => part.to_owned(),
         };
         let sizes = || {
             first_of(
-                &runs[0].subject.observed().map(|seen| tried(custom, &seen)).unwrap_or_default(),
+                &runs[0].instance.observed().map(|seen| tried(config, &seen)).unwrap_or_default(),
                 6,
                 "other faults",
             )
@@ -160,7 +160,7 @@ impl<'a> Compared<'a> {
         let _ = write!(out, "\n{}{}", covered(&[tried.join("; "), absent]), self.broken_elsewhere());
         out.extend(open);
         let repeats = |table: &Filled<'_>| {
-            let name = |column| table.run(column).map(|run| run.subject.name());
+            let name = |column| table.run(column).map(|run| run.instance.name());
             name(Column::Change).is_some() && name(Column::Change) == name(Column::With)
         };
         if self.tables.iter().any(repeats) {
@@ -223,7 +223,7 @@ impl<'a> Compared<'a> {
                     return cell(run, id);
                 };
                 let show = match column {
-                    Column::Change => format!("{} --violates {name}", quoted(run.subject.name())),
+                    Column::Change => format!("{} --violates {name}", quoted(run.instance.name())),
                     _ => format!(
                         "{} --violates {name} --column {column}{}",
                         self.comparison.name,
@@ -342,11 +342,11 @@ impl<'a> Compared<'a> {
         }
         let (mut out, mut first) = (format!("\nDesigns that {kip} did not take:\n"), None);
         let width = rejected.iter().map(|one| one.name.len()).max().unwrap_or(0);
-        for Rejected { name, custom, proposal, changes } in rejected {
-            let Some(run) = self.outcome.column(custom) else { continue };
+        for Rejected { name, config, proposal, changes } in rejected {
+            let Some(run) = self.outcome.column(config) else { continue };
             let property = proposal.property.as_deref().expect("a rejected design has a property");
             // A design can build on an earlier one, which has a row of its own.
-            let (_, flaw) = rejected_in(custom).pop().expect("a rejected design has a flaw");
+            let (_, flaw) = rejected_in(config).pop().expect("a rejected design has a flaw");
             let _ = writeln!(out, "  {name:width$}  {}: {}", run.property_name(property), cell(run, property));
             out.extend(proposal.reason().map(|reason| hanging("      ", &reason)));
             out += &hanging("      ", &format!("Our analysis: {flaw}"));

@@ -38,7 +38,7 @@ pub(crate) fn junit(summary: &Summary<'_>) -> String {
             // An edit of a file changes its configuration's name, and a dashboard would then lose the test's history.
             let (name, class) = match run.file() {
                 Some(_) => (answer.name.as_str(), format!("{} ({})", run.job.protocol, answer.name)),
-                None => (run.subject.name(), run.job.protocol.to_owned()),
+                None => (run.instance.name(), run.job.protocol.to_owned()),
             };
             // Dashboards show only one of the tests that have the same class and name.
             let count = *repeats.entry(name).and_modify(|count| *count += 1).or_insert(1);
@@ -70,7 +70,7 @@ fn whole_run(kind: NonSuccessKind, message: &str, description: &str) -> TestSuit
 pub(crate) fn markdown(summary: &Summary<'_>) -> String {
     let Summary { outcome, answers, .. } = summary;
     let has = |kind: Caveat| answers.iter().flat_map(Answer::caveats).any(|(own, _)| own == kind);
-    let sampled = if outcome.runs().iter().all(|run| run.subject.walks().is_some()) {
+    let sampled = if outcome.runs().iter().all(|run| run.instance.walks().is_some()) {
         "only sampled: not violated on random walks"
     } else {
         "some configurations were only sampled"
@@ -99,7 +99,7 @@ pub(crate) fn markdown(summary: &Summary<'_>) -> String {
     let sections =
         others.map(|text| code_block(&text) + "\n").into_iter().chain(answers.iter().filter(is_told).map(section));
     // A report is read later, when nobody can add --verbose.
-    let details = answers.iter().filter(|one| one.run.job.custom.is_some());
+    let details = answers.iter().filter(|one| one.run.job.config.is_some());
     let details: String = details.map(|one| one.heading.clone() + "\n" + &details::scope(one.run)).collect();
     let details = details + &super::scope::assumptions(&outcome.plan.assumptions);
     page(&title, &rows, sections.chain(passes.map(|list| list + "\n")), &details)

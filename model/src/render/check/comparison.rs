@@ -15,14 +15,14 @@ use crate::route::design_in_words;
 
 /// The protocol and the bounds, which the runs of one table share.
 pub(super) fn scenario(run: &Run) -> String {
-    let parts = Name::of(run.subject.name()).bounds.split(':').filter(|part| !part.starts_with("rule."));
+    let parts = Name::of(run.instance.name()).bounds.split(':').filter(|part| !part.starts_with("rule."));
     format!("{}, {}", run.job.protocol, parts.collect::<Vec<_>>().join(":"))
 }
 
 /// The variant, and then its mutant and its changed rules.
 fn design(run: &Run) -> Vec<String> {
-    let name = Name::of(run.subject.name());
-    let is_fixed = Shipped::named(run.subject.model())
+    let name = Name::of(run.instance.name());
+    let is_fixed = Shipped::named(run.instance.model())
         .is_some_and(|one| one.fixed == name.variant && !one.fixed.starts_with("kafka-"));
     let rules = name.bounds.split(':').filter_map(|part| part.strip_prefix("rule.")).map(str::to_owned);
     let variant = if is_fixed { "fixed" } else { name.variant };
@@ -33,7 +33,7 @@ fn design(run: &Run) -> Vec<String> {
 fn kind(run: &Run) -> &'static str {
     match &design(run)[..] {
         [only] if KafkaRelease::named(only).is_some_and(|release| release.to_string() == *only) => "release",
-        _ if run.job.custom.as_ref().is_some_and(|custom| !rejected_in(custom).is_empty()) => "rejected design",
+        _ if run.job.config.as_ref().is_some_and(|config| !rejected_in(config).is_empty()) => "rejected design",
         _ => "design",
     }
 }
@@ -41,9 +41,9 @@ fn kind(run: &Run) -> &'static str {
 /// The resolved rules and bounds in which the runs differ. Each has its kind and name, and its value in every run.
 pub(super) fn differences(runs: &[&Run]) -> IndexMap<(&'static str, String), Vec<String>> {
     let mut keys = IndexMap::<_, Vec<_>>::new();
-    for (index, custom) in runs.iter().enumerate().filter_map(|(index, run)| Some((index, run.job.custom.as_ref()?))) {
+    for (index, config) in runs.iter().enumerate().filter_map(|(index, run)| Some((index, run.job.config.as_ref()?))) {
         for (kind, key) in
-            custom.rules.iter().map(|key| ("rule", key)).chain(custom.bounds.iter().map(|key| ("bound", key)))
+            config.rules.iter().map(|key| ("rule", key)).chain(config.bounds.iter().map(|key| ("bound", key)))
         {
             keys.entry((kind, key.name.clone())).or_insert_with(|| vec!["-".to_owned(); runs.len()])[index] =
                 text(&key.value);
@@ -55,7 +55,7 @@ pub(super) fn differences(runs: &[&Run]) -> IndexMap<(&'static str, String), Vec
 
 /// The protocol, the bounds and their purpose.
 pub(super) fn title(run: &Run) -> String {
-    hanging("", &format!("{}: {}", scenario(run), run.subject.reason()))
+    hanging("", &format!("{}: {}", scenario(run), run.instance.reason()))
 }
 
 /// A row for each property that some run violates, and one that counts the others.
@@ -65,14 +65,14 @@ fn results(runs: &[&Run]) -> Vec<Vec<String>> {
     };
     let violated = violated(runs);
     let others = |run: &Run| {
-        let others = run.subject.properties().into_iter().filter(|one| !violated.contains(one.id));
+        let others = run.instance.properties().into_iter().filter(|one| !violated.contains(one.id));
         match others.partition::<Vec<_>, _>(|one| holds(run, one.id)) {
             _ if run.unviolated.is_none() => "cut short".to_owned(),
             (hold, open) if open.is_empty() => format!("{} hold", hold.len()),
             (hold, open) => format!("{} hold, {} undecided", hold.len(), open.len()),
         }
     };
-    let rows = violated.iter().map(|id| row(runs[0].subject.property_name(id), &|run| cell(run, id)));
+    let rows = violated.iter().map(|id| row(runs[0].instance.property_name(id), &|run| cell(run, id)));
     rows.chain([row(if violated.is_empty() { "properties" } else { "other properties" }, &others)]).collect()
 }
 
@@ -104,7 +104,7 @@ pub(super) fn table(runs: &[&Run]) -> String {
 
 /// A question with a rule, beside its baseline.
 pub(super) fn against(baseline: &Run, run: &Run) -> String {
-    let (mut totals, name) = (Totals::default(), design_in_words(baseline.job.custom.as_ref().expect("it has keys")));
+    let (mut totals, name) = (Totals::default(), design_in_words(baseline.job.config.as_ref().expect("it has keys")));
     violated(&[baseline, run]).iter().for_each(|id| totals.add(baseline, run, id));
     let rows =
         [vec![vec![String::new(), name.clone(), "with the change".to_owned()]], results(&[baseline, run])].concat();

@@ -38,11 +38,11 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str) -> Vec<(&'
     }
     let mut all = vec![("Explore it:", format!("{program} explore {arguments}"))];
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
-    let subject = run.subject.as_ref();
+    let instance = run.instance.as_ref();
     let has_trace = |path| {
-        let property = subject.properties().iter().map(|one| one.id).find(|id| *id == verdict.property);
-        trace::yaml(subject, &path, &verdict.property).is_ok()
-            || run.telling.is_some() && Chosen { subject, path: &path, property, title: None }.has_trace()
+        let property = instance.properties().iter().map(|one| one.id).find(|id| *id == verdict.property);
+        trace::yaml(instance, &path, &verdict.property).is_ok()
+            || run.telling.is_some() && Chosen { instance, path: &path, property, title: None }.has_trace()
     };
     if path.is_some_and(has_trace) {
         // The shell empties the file before `show` reads its input, which can have the property's name too.
@@ -67,7 +67,7 @@ pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
     if !verdict.is_summary() && verdict.differences.is_empty() {
         return format!(
             "{} {}{}; expected: {}",
-            run.subject.property_title(&verdict.property),
+            run.instance.property_title(&verdict.property),
             verdict.found,
             run.length_caveat(&verdict.property),
             verdict.expected
@@ -89,8 +89,8 @@ pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
 
 /// The run's heading. Users select a fixed variant as `fixed`, so it explains the name that the variant has of its own.
 pub(super) fn title(run: &Run) -> String {
-    let variant = run.subject.name().split(['/', '+']).nth(1).unwrap_or_default();
-    let is_fixed = Shipped::named(run.subject.model()).is_some_and(|shipped| shipped.fixed == variant);
+    let variant = run.instance.name().split(['/', '+']).nth(1).unwrap_or_default();
+    let is_fixed = Shipped::named(run.instance.model()).is_some_and(|shipped| shipped.fixed == variant);
     if is_fixed && variant != "fixed" && !variant.starts_with("kafka-") {
         format!("{} ({variant} is the fixed variant)", run.heading())
     } else {
@@ -140,10 +140,10 @@ pub(super) fn scope(run: &Run) -> String {
     let mut out = list("Bounds", bounds.map(|key| format!("{}={}", key.name, text(&key.value))).chain(rest));
     out += &scope::faults(unviolated);
     let held = if unviolated.sampled { "Not violated" } else { "Holds" };
-    out += &scope::names(run.subject.as_ref(), held, unviolated.throughout());
+    out += &scope::names(run.instance.as_ref(), held, unviolated.throughout());
     out += &broken_elsewhere(run);
-    out += &scope::names(run.subject.as_ref(), "Not exercised", unviolated.not_exercised.iter().copied());
-    out += &scope::unchecked(run.subject.as_ref(), unviolated);
+    out += &scope::names(run.instance.as_ref(), "Not exercised", unviolated.not_exercised.iter().copied());
+    out += &scope::unchecked(run.instance.as_ref(), unviolated);
     out += &scope::warnings(&run.judged.warnings);
     out.extend(remarks(run).iter().map(|remark| paragraph(remark)));
     out

@@ -34,7 +34,7 @@ pub(super) fn cell(run: &Run, id: &str) -> String {
 /// The ids of the properties that one of the runs violates.
 pub(super) fn violated(runs: &[&Run]) -> IndexSet<&'static str> {
     let of_run = |run: &&Run| {
-        let ids = run.subject.properties().into_iter().map(|one| one.id);
+        let ids = run.instance.properties().into_iter().map(|one| one.id);
         ids.filter(|id| run.violation(id).is_some()).collect::<Vec<_>>()
     };
     runs.iter().flat_map(of_run).collect()

@@ -21,7 +21,7 @@ pub(super) fn rows(outcome: &Outcome) -> Option<String> {
     for (question, rows) in &designs().overview {
         let _ = writeln!(out, "{question}");
         for Design { evidence: [configuration, property], harm, show } in rows {
-            let run = outcome.runs().iter().find(|run| run.subject.name() == configuration)?;
+            let run = outcome.runs().iter().find(|run| run.instance.name() == configuration)?;
             let answer = match &run.unviolated {
                 _ if run.violation(property).is_some() => harm.clone(),
                 Some(_) => "this run did not reproduce the bug".to_owned(),
@@ -41,12 +41,12 @@ pub(super) fn rest(outcome: &Outcome) -> String {
         |protocol| designs().overview.values().flatten().any(|row| Name::of(&row.evidence[0]).protocol == protocol);
     let others = MODELS
         .iter()
-        .filter(|one| !has_rows(one.name()) && outcome.runs().iter().any(|run| run.subject.model() == one.name()));
+        .filter(|one| !has_rows(one.name()) && outcome.runs().iter().any(|run| run.instance.model() == one.name()));
     let others: Vec<_> = others.map(|model| model.subject.to_owned()).collect();
     let also = if others.is_empty() { String::new() } else { wrapped("Also checked:", 2, others) };
     let is_partial = |run: &&Run| run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
     let (all, partial) = (outcome.runs().len(), outcome.runs().iter().filter(is_partial).count());
-    let sampled = match outcome.runs().iter().filter(|run| run.subject.walks().is_some()).count() {
+    let sampled = match outcome.runs().iter().filter(|run| run.instance.walks().is_some()).count() {
         0 => String::new(),
         count => format!(", and {count} were only sampled"),
     };
@@ -58,11 +58,12 @@ pub(super) fn rest(outcome: &Outcome) -> String {
 
 /// One protocol's findings, the properties that each variant violates, and what the runs left open.
 pub(super) fn protocol(runs: &[&Run]) -> String {
-    let fixed =
-        Shipped::named(runs[0].subject.model()).map(|shipped| shipped.fixed).filter(|name| !name.starts_with("kafka-"));
+    let fixed = Shipped::named(runs[0].instance.model())
+        .map(|shipped| shipped.fixed)
+        .filter(|name| !name.starts_with("kafka-"));
     let (mut violated, mut mutants) = (IndexMap::<_, BTreeSet<_>>::new(), IndexMap::new());
     for (run, verdict) in runs.iter().flat_map(|run| run.judged.verdicts.iter().map(move |verdict| (run, verdict))) {
-        match Name::of(run.subject.name()) {
+        match Name::of(run.instance.name()) {
             Name { mutant: Some(mutant), .. } if matches!(verdict.expected, Answer::FailsIn(_)) => {
                 *mutants.entry(mutant).or_insert(true) &= verdict.as_expected;
             }
@@ -76,12 +77,12 @@ pub(super) fn protocol(runs: &[&Run]) -> String {
     let (all, caught) = (mutants.len(), mutants.values().filter(|is_caught| **is_caught).count());
     let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
     let is_shown = |run: &&Run, finding: &fencepost_core::findings::Finding| {
-        finding.shows_in(run.subject.model(), run.subject.name())
+        finding.shows_in(run.instance.model(), run.instance.name())
             && run.judged.verdicts.iter().any(Verdict::is_violation)
     };
     let findings = FINDINGS.iter().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
     let sampled =
-        runs.iter().filter(|run| run.subject.walks().is_some()).map(|run| Name::of(run.subject.name()).bounds);
+        runs.iter().filter(|run| run.instance.walks().is_some()).map(|run| Name::of(run.instance.name()).bounds);
     let left = runs.iter().flat_map(|run| &run.unviolated).flat_map(|rest| &rest.unchecked).map(|left| left.when);
     let mut lists = vec![
         ("Kafka bugs:".to_owned(), findings.map(|finding| finding.name.to_owned()).collect()),

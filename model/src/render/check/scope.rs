@@ -1,6 +1,6 @@
 //! Lists what a run did not establish.
 
-use fencepost_core::registry::Subject;
+use fencepost_core::registry::ModelInstance;
 
 use crate::check::scope::{Unchecked, Unviolated};
 use crate::render::text::{paragraph, wrapped};
@@ -20,20 +20,20 @@ pub(crate) fn faults(rest: &Unviolated) -> String {
         + &list("Did not occur", possible.into_iter().map(str::to_owned))
 }
 
-pub(crate) fn names(subject: &dyn Subject, title: &str, ids: impl IntoIterator<Item = &'static str>) -> String {
-    list(title, ids.into_iter().map(|id| subject.property_name(id).to_owned()))
+pub(crate) fn names(instance: &dyn ModelInstance, title: &str, ids: impl IntoIterator<Item = &'static str>) -> String {
+    list(title, ids.into_iter().map(|id| instance.property_name(id).to_owned()))
 }
 
 /// The properties that were not exercised, and those that were switched off in some states.
-pub(crate) fn gaps(subject: &dyn Subject, rest: &Unviolated) -> String {
-    names(subject, "Not exercised", rest.not_exercised.iter().copied()) + &unchecked(subject, rest)
+pub(crate) fn gaps(instance: &dyn ModelInstance, rest: &Unviolated) -> String {
+    names(instance, "Not exercised", rest.not_exercised.iter().copied()) + &unchecked(instance, rest)
 }
 
 /// The properties that were switched off in some states.
-pub(super) fn unchecked(subject: &dyn Subject, rest: &Unviolated) -> String {
+pub(super) fn unchecked(instance: &dyn ModelInstance, rest: &Unviolated) -> String {
     let mut out = String::new();
     for left in &rest.unchecked {
-        out += &names(subject, &format!("Not checked {}", left.when), left.properties.iter().copied());
+        out += &names(instance, &format!("Not checked {}", left.when), left.properties.iter().copied());
     }
     if rest.unchecked.iter().any(Unchecked::is_condition) {
         out +=
@@ -47,8 +47,8 @@ pub(crate) fn warnings(warnings: &[String]) -> String {
 }
 
 /// Everything that a run of a user's question leaves open.
-pub(crate) fn open_points(subject: &dyn Subject, rest: &Unviolated) -> String {
-    faults(rest) + &gaps(subject, rest) + &warnings(&rest.warnings(&|_| true))
+pub(crate) fn open_points(instance: &dyn ModelInstance, rest: &Unviolated) -> String {
+    faults(rest) + &gaps(instance, rest) + &warnings(&rest.warnings(&|_| true))
 }
 
 /// What the models of the named releases assume. Empty if no release needs that.

@@ -105,7 +105,7 @@ impl<'a> Summary<'a> {
             } else if run.unexpected().next().is_some() {
                 let violations = answer.violations.iter().filter(|one| !one.as_expected).map(|one| answer.line(one));
                 let lines: Vec<_> = answer.problems.iter().cloned().chain(violations).collect();
-                let _ = writeln!(out, "UNEXPECTED {}\n  {}", run.subject.name(), lines.join("\n  "));
+                let _ = writeln!(out, "UNEXPECTED {}\n  {}", run.instance.name(), lines.join("\n  "));
             }
         }
         out.extend((waiting > 0).then(|| format!("NOT STARTED: {}\n", overview::configurations(waiting))));
@@ -163,7 +163,7 @@ impl<'a> Summary<'a> {
         let failing = self.answers.iter().find(|one| one.run.unexpected().next().is_some() && !self.is_alone(one));
         if let Some(Answer { run, .. }) = failing {
             let walks = if run.unviolated.is_none() { " --walks 10000 --seed 1" } else { "" };
-            steps.push(format!("check {}{walks}", run.subject.name()));
+            steps.push(format!("check {}{walks}", run.instance.name()));
         }
         if self.overview().is_some() {
             let kip = designs().kips.keys().next().expect("a KIP has a comparison");
@@ -200,7 +200,7 @@ impl<'a> Summary<'a> {
         }
         let finding = FINDINGS
             .iter()
-            .find(|it| self.answers.iter().any(|one| it.shows_in(one.run.subject.model(), one.run.subject.name())));
+            .find(|it| self.answers.iter().any(|one| it.shows_in(one.run.instance.model(), one.run.instance.name())));
         let first = |Answer { run, violations, .. }: &Answer<'_>| {
             Some(format!("{} --violates {}", run.arguments(), run.property_name(&violations.first()?.property)))
         };

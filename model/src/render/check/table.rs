@@ -105,7 +105,7 @@ pub(super) fn table(outcome: &Outcome) -> String {
                 protocol,
                 variant,
                 bounds,
-                run.subject.property_title(&verdict.property),
+                run.instance.property_title(&verdict.property),
                 word(verdict.expected),
                 found,
                 grouped(verdict.unique),
@@ -154,10 +154,10 @@ fn memory(bytes: u64) -> String {
 pub(super) fn untested(outcome: &Outcome) -> String {
     let mut text = String::new();
     for problem in outcome.conclusion().problems() {
-        let subject = problem.subject.as_deref().unwrap_or_default();
-        let is_partial = outcome.runs().iter().any(|run| !run.judged.idle_keys.is_empty() && run.heading() == subject);
+        let instance = problem.requirement.as_deref().unwrap_or_default();
+        let is_partial = outcome.runs().iter().any(|run| !run.judged.idle_keys.is_empty() && run.heading() == instance);
         let lead = if is_partial { "A CHANGE WAS NOT TESTED" } else { "NOTHING TESTED" };
-        let _ = write!(text, "{lead} by {subject}\n{}", paragraph(&problem.message));
+        let _ = write!(text, "{lead} by {instance}\n{}", paragraph(&problem.message));
     }
     text
 }

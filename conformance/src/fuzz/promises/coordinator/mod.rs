@@ -36,7 +36,7 @@ use super::{End, Example, Judge, Observed, Stage};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{BugTest, Promise};
 use crate::assessment::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
-use crate::fuzz::Subject;
+use crate::fuzz::WorkloadKind;
 use crate::targets::{Fault, Feature, Hello};
 
 const ONE_OWNER: &str = "one-owner";
@@ -56,7 +56,7 @@ pub(crate) struct Coordinator;
 impl Judge for Coordinator {
     type Step = Step;
 
-    const SUBJECT: Subject = Subject::Fencing;
+    const WORKLOAD: WorkloadKind = WorkloadKind::Fencing;
     const FEATURES: &'static [Feature] = &[];
     const COUNT: u64 = 140;
     const PROMISES: &'static [Promise] = &[

@@ -14,7 +14,7 @@ use super::tunable::Tunable;
 use crate::engine::protocol::Claim;
 use crate::engine::world::World;
 use crate::protocols::shared::corruption::{ACTIVE, Corrupt, HAS_OCCURRED};
-use crate::registry::custom::{Question, configure};
+use crate::registry::config::{Question, configure};
 
 /// A way in which an output can be wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
@@ -41,8 +41,8 @@ pub(crate) enum Case<S, I, O> {
 /// # Panics
 /// If a kind has no case, a case has another result than it states, or the uncorrupted configuration has a violation.
 pub(crate) fn check<P: Tunable, S: 'static, I: 'static, O: 'static>(configuration: &str, cases: &[Case<S, I, O>]) {
-    let custom = Question::parse(configuration).and_then(|question| configure::<P>(&question));
-    let world = World::new(custom.expect("the configuration is valid").subject.protocol);
+    let config = Question::parse(configuration).and_then(|question| configure::<P>(&question));
+    let world = World::new(config.expect("the configuration is valid").instance.protocol);
     assert_eq!(violations(&world, None), BTreeSet::new(), "the control {configuration} fails");
     let (mut missing, mut problems) = (Kind::VARIANTS.to_vec(), Vec::new());
     for (number, case) in (1..).zip(cases) {

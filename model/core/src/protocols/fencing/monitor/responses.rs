@@ -14,7 +14,7 @@ use crate::protocols::shared::breaches::{Breaches, require};
 
 /// What a request and its response have in common.
 #[derive(PartialEq, Eq)]
-enum Subject {
+enum Exchange {
     Heartbeat(u8),
     Commit(u8),
     Transaction(u8),
@@ -23,18 +23,18 @@ enum Subject {
 }
 
 /// Returns `None` for a message that is not part of an exchange with the coordinator, or whose response is not modelled.
-fn subject(msg: Msg) -> Option<Subject> {
+fn exchange(msg: Msg) -> Option<Exchange> {
     Some(match msg {
         Msg::Heartbeat(Heartbeat { seq, .. })
         | Msg::HeartbeatAnswer { seq, .. }
-        | Msg::HeartbeatRefusal { seq, .. } => Subject::Heartbeat(seq),
-        Msg::Commit(commit) => Subject::Commit(commit.id),
-        Msg::CommitAnswer { id, .. } => Subject::Commit(id),
-        Msg::TxnCommit(commit) => Subject::Transaction(commit.id),
-        Msg::TxnAnswer { id, .. } => Subject::Transaction(id),
-        Msg::EndTransaction { commit } | Msg::TransactionEnded { commit } => Subject::Marker(commit),
-        Msg::Fetch(fetch) => Subject::Fetch(fetch.partition),
-        Msg::FetchAnswer { partition, .. } => Subject::Fetch(partition),
+        | Msg::HeartbeatRefusal { seq, .. } => Exchange::Heartbeat(seq),
+        Msg::Commit(commit) => Exchange::Commit(commit.id),
+        Msg::CommitAnswer { id, .. } => Exchange::Commit(id),
+        Msg::TxnCommit(commit) => Exchange::Transaction(commit.id),
+        Msg::TxnAnswer { id, .. } => Exchange::Transaction(id),
+        Msg::EndTransaction { commit } | Msg::TransactionEnded { commit } => Exchange::Marker(commit),
+        Msg::Fetch(fetch) => Exchange::Fetch(fetch.partition),
+        Msg::FetchAnswer { partition, .. } => Exchange::Fetch(partition),
         Msg::Leave { .. } | Msg::Target(_) | Msg::Hand(_) | Msg::Handed { .. } => return None,
     })
 }
@@ -58,8 +58,8 @@ impl Step<'_> {
             Input::Message(src, request) => {
                 let mut new = sent.iter().chain(waits.iter().skip(waited.len())).copied();
                 let response = new.next();
-                let fits = response.and_then(|(dst, msg)| Some((dst, subject(msg)?)))
-                    == subject(request).map(|one| (src, one));
+                let fits = response.and_then(|(dst, msg)| Some((dst, exchange(msg)?)))
+                    == exchange(request).map(|one| (src, one));
                 let is_single = fits && new.next().is_none() && waits.starts_with(waited);
                 require!(found, S17, is_single, "The coordinator does not answer this request exactly once.");
                 self.check_decision(request, response.map(|(_, msg)| msg), found);
@@ -78,7 +78,7 @@ impl Step<'_> {
                 require!(found, S10, is_kept, "The writes are acknowledged, but the replicated state lacks one.");
             }
             Input::Timer(Timer::FailOver { .. }) => {
-                let address = |(dst, msg): &(u8, Msg)| (*dst, subject(*msg));
+                let address = |(dst, msg): &(u8, Msg)| (*dst, exchange(*msg));
                 let is_answered = sent.iter().map(address).eq(waited.iter().map(address)) && waits.is_empty();
                 require!(found, S17, is_answered, "The fail-over does not answer each waiting request exactly once.");
                 for &(_, msg) in sent {

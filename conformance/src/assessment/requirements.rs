@@ -18,7 +18,7 @@ use crate::scenarios::{self, Scenario};
 
 /// Each of these needs one compared trace or play.
 #[derive(Debug, Default)]
-pub(crate) struct Subjects {
+pub(crate) struct Requirements {
     /// The protocols of `--protocol`.
     pub(crate) named: BTreeSet<Protocol>,
     /// The protocols in a driver's `hello`, if the user selected nothing.
@@ -43,7 +43,7 @@ pub(crate) struct Tested {
     pub(crate) unfit: Vec<(Protocol, String)>,
 }
 
-impl Subjects {
+impl Requirements {
     /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.
     pub(crate) fn select(&mut self, reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
         let (mut fixtures, mut errors) = (Vec::<Fixture>::new(), Vec::new());
@@ -116,7 +116,7 @@ impl Assessment {
                 if self.target == TargetKind::Driver { "the target's hello" } else { "the reasons in this report" };
             format!("Nothing was compared conclusively. Check the selected traces and {other}.")
         });
-        for (bug, is_shown) in &self.subjects.undecided {
+        for (bug, is_shown) in &self.requirements.undecided {
             // The user has an answer, unless an expectation list would turn it into a pass.
             let is_answered = *is_shown && self.new_failures().next().is_some();
             ledger.require(bug, is_answered, || format!("The run did not decide {bug}."));
@@ -124,7 +124,7 @@ impl Assessment {
         if !has_evidence {
             return;
         }
-        let Subjects { named, claimed, arguments, files, .. } = &self.subjects;
+        let Requirements { named, claimed, arguments, files, .. } = &self.requirements;
         for &protocol in named.union(claimed) {
             let results = || self.planned().filter(|result| result.protocol == protocol);
             ledger.require(protocol.name(), results().any(is_evidence), || {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use timely::worker::Worker;
 
 use super::UnknownName;
-use super::custom::{Custom, Question, QuestionError};
+use super::config::{Question, QuestionError, ResolvedConfig};
 use super::own_question::Wanted;
 use super::traces::Exporter;
 use crate::engine::assertion::FailedAssertion;
@@ -55,7 +55,7 @@ impl Property {
 /// The commands reach a model only through this trait, so each search is compiled once per model, in this optimised crate.
 /// A path is the [`Indices`] of its actions in one configuration. A [`Script`] holds the actions themselves, and so can be
 /// repeated in another configuration of the same model. A property is given by its index in [`Self::properties`].
-pub trait Subject: Send + Sync {
+pub trait ModelInstance: Send + Sync {
     /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     fn name(&self) -> &str;
     /// Returns the name that selects a built-in model's variants, matrix, findings and other data. For a user's protocol,
@@ -113,13 +113,13 @@ pub trait Subject: Send + Sync {
     fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest;
     /// Returns a copy of this configuration called `name`. It is checked by `walks`, or by an exhaustive search if that
     /// is `None`.
-    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn Subject>;
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn ModelInstance>;
     /// Returns the events after which some properties are not checked, in the order of their bits in
     /// [`Counted::applied`].
     fn conditions(&self) -> Vec<ConditionScope>;
     /// The same configuration under another name, with every property claimed in every state. `None` if the model keeps
     /// its conditions.
-    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>>;
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn ModelInstance>>;
     /// The faults that its bounds rule out, in words.
     fn impossible_faults(&self) -> Vec<&'static str>;
     /// The actions of a stored path, which may not fit an edited model.
@@ -180,12 +180,12 @@ pub trait Subject: Send + Sync {
     fn graph(&self, most: usize) -> Option<Graph>;
     /// True if a state that this configuration's search or walks reach has other successors in `other`, which has the same
     /// model and bounds.
-    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, StopReason>;
+    fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason>;
     /// Changes the bounds of a protocol from another crate.
-    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
+    fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError>;
 }
 
-impl dyn Subject + '_ {
+impl dyn ModelInstance + '_ {
     /// The index of the property with this id or name. Letter case matters only between ids that differ in nothing else.
     pub fn find_property(&self, text: &str) -> Result<usize, UnknownName> {
         let known: Vec<_> =

@@ -18,7 +18,7 @@ use super::release::{self, Returned};
 use super::rule_set::Naming;
 use super::tables::Tables;
 use super::typed::Typed;
-use super::{Entry, GENERAL, Registry, STARTERS, Subject, UnknownName};
+use super::{Entry, GENERAL, ModelInstance, Registry, STARTERS, UnknownName};
 use crate::engine::keys::About;
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::harness::shared::tunable::Tunable;
@@ -40,8 +40,8 @@ pub const MAX_WALK_STEPS: u64 = 100_000;
 
 /// A user-defined configuration, built from a name and the user's changes to its bounds and rules.
 #[derive(Clone)]
-pub struct Custom<S = Arc<dyn Subject>> {
-    pub subject: S,
+pub struct ResolvedConfig<S = Arc<dyn ModelInstance>> {
+    pub instance: S,
     pub protocol: &'static str,
     pub bounds: Vec<About>,
     pub rules: Vec<About>,
@@ -57,10 +57,10 @@ pub struct Custom<S = Arc<dyn Subject>> {
     pub equivalent: Option<String>,
 }
 
-impl<S> Custom<S> {
-    pub(super) fn without_rules(subject: S, protocol: &'static str, bounds: Vec<About>) -> Self {
+impl<S> ResolvedConfig<S> {
+    pub(super) fn without_rules(instance: S, protocol: &'static str, bounds: Vec<About>) -> Self {
         Self {
-            subject,
+            instance,
             protocol,
             bounds,
             rules: Vec::new(),
@@ -72,24 +72,24 @@ impl<S> Custom<S> {
         }
     }
 
-    fn map(self, convert: impl FnOnce(S) -> Arc<dyn Subject>) -> Custom {
-        let Self { subject, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent } = self;
-        let subject = convert(subject);
-        Custom { subject, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent }
+    fn map(self, convert: impl FnOnce(S) -> Arc<dyn ModelInstance>) -> ResolvedConfig {
+        let Self { instance, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent } = self;
+        let instance = convert(instance);
+        ResolvedConfig { instance, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent }
     }
 }
 
-impl Custom {
-    /// See [`Subject::model`].
+impl ResolvedConfig {
+    /// See [`ModelInstance::model`].
     #[must_use]
     pub fn model(&self) -> &'static str {
-        self.subject.model()
+        self.instance.model()
     }
 
     /// The name under which the matrix would have its results.
     #[must_use]
     pub fn row_name(&self) -> &str {
-        self.equivalent.as_deref().unwrap_or_else(|| self.subject.name())
+        self.equivalent.as_deref().unwrap_or_else(|| self.instance.name())
     }
 
     /// The value of the bound with this name.
@@ -143,14 +143,14 @@ impl Question {
 
 impl Registry {
     /// The configuration of this name, registered or not.
-    pub fn resolve(&self, name: &str) -> Result<Arc<dyn Subject>, QuestionError> {
-        match self.subjects().find(|subject| subject.name() == self.unaliased(name)) {
-            Some(subject) => Ok(Arc::clone(subject)),
-            None => Ok(self.customize(&Question::parse(name)?)?.subject),
+    pub fn resolve(&self, name: &str) -> Result<Arc<dyn ModelInstance>, QuestionError> {
+        match self.instances().find(|instance| instance.name() == self.unaliased(name)) {
+            Some(instance) => Ok(Arc::clone(instance)),
+            None => Ok(self.configure(&Question::parse(name)?)?.instance),
         }
     }
 
-    pub fn customize(&self, question: &Question) -> Result<Custom, QuestionError> {
+    pub fn configure(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {
         if question.walks.is_some_and(|walks| walks.number > 0 && walks.steps == 0) {
             return Err(QuestionError::Invalid("a walk needs at least 1 step".to_owned()));
         }
@@ -158,49 +158,49 @@ impl Registry {
             return Err(QuestionError::Invalid(format!("a walk has at most {MAX_WALK_STEPS} steps, not {steps}")));
         }
         crate::engine::effort::spend(1, |prices| prices.question_ns);
-        let mut custom = self.with_changes(question)?;
-        if question.unconditional && !custom.subject.conditions().is_empty() {
+        let mut config = self.with_changes(question)?;
+        if question.unconditional && !config.instance.conditions().is_empty() {
             let suffix = if question.has_starter_bounds() { "" } else { ":unconditional=true" };
-            let name = format!("{}{suffix}", custom.subject.name());
+            let name = format!("{}{suffix}", config.instance.name());
             let refused = || QuestionError::Invalid(format!("{} does not support --unconditional", question.base));
-            custom.subject = custom.subject.without_conditions(name).ok_or_else(refused)?;
-            custom.equivalent = custom.equivalent.map(|name| name + suffix);
+            config.instance = config.instance.without_conditions(name).ok_or_else(refused)?;
+            config.equivalent = config.equivalent.map(|name| name + suffix);
         }
         if let Some(walks @ Walks { seed, number, steps }) = question.walks
             && let wanted = (number > 0).then_some(walks)
-            && wanted != custom.subject.walks()
+            && wanted != config.instance.walks()
         {
-            let name = format!("{}:walks={number},{seed},{steps}", custom.subject.name());
-            custom.subject = custom.subject.with_walks(name, wanted);
-            custom.equivalent = None;
+            let name = format!("{}:walks={number},{seed},{steps}", config.instance.name());
+            config.instance = config.instance.with_walks(name, wanted);
+            config.equivalent = None;
         }
-        Ok(custom)
+        Ok(config)
     }
 
-    fn with_changes(&self, question: &Question) -> Result<Custom, QuestionError> {
+    fn with_changes(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {
         if let Some(finding) = self.finding(&question.base) {
             return self.with_changes(&Question { base: finding.configuration.to_owned(), ..question.clone() });
         }
         let entry = self.entry_of(Name::of(&question.base));
         if let Some(shipped) = entry.and_then(|entry| entry.shipped) {
-            return (shipped.customize)(question);
+            return (shipped.configure)(question);
         }
-        let subject = Arc::clone(self.find(&question.base)?);
+        let instance = Arc::clone(self.find(&question.base)?);
         let unchanged = Question { base: question.base.clone(), ..Question::default() };
-        if !subject.adjusted(&unchanged)?.bounds.is_empty() {
-            return subject.adjusted(question);
+        if !instance.adjusted(&unchanged)?.bounds.is_empty() {
+            return instance.adjusted(question);
         }
         if !question.bounds.is_empty() || !question.rules.is_empty() {
             return Err(QuestionError::Invalid(format!("{} has no keys for --set or --rule", question.base)));
         }
         let protocol = entry.expect("a registered configuration has a protocol").name;
-        Ok(Custom::without_rules(subject, protocol, Vec::new()))
+        Ok(ResolvedConfig::without_rules(instance, protocol, Vec::new()))
     }
 
     /// The protocol that has configurations with the first part of this name.
     fn entry_of(&self, name: Name<'_>) -> Option<&Entry> {
         let has = |entry: &Entry, first: usize, variant: Option<&str>| {
-            let mut names = entry.subjects.iter().take(first).map(|subject| Name::of(subject.name()));
+            let mut names = entry.instances.iter().take(first).map(|instance| Name::of(instance.name()));
             names.any(|other| other.protocol == name.protocol && variant.is_none_or(|own| own == other.variant))
         };
         // All names of a built-in protocol start alike.
@@ -216,12 +216,15 @@ impl Registry {
     }
 }
 
-pub(super) fn build<P: Tunable>(question: &Question, registration: Registration<P>) -> Result<Custom, QuestionError> {
-    Ok(configure(question)?.map(|subject| Arc::new(Typed(subject, registration))))
+pub(super) fn build<P: Tunable>(
+    question: &Question,
+    registration: Registration<P>,
+) -> Result<ResolvedConfig, QuestionError> {
+    Ok(configure(question)?.map(|instance| Arc::new(Typed(instance, registration))))
 }
 
 /// Builds the configuration. The name and the rules are looked up in [`Tables`], so that only the bounds cost time.
-pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
+pub fn configure<P: Tunable>(question: &Question) -> Result<ResolvedConfig<Configuration<P>>, QuestionError> {
     let (tables, name) = (Tables::<P>::get(), Name::of(&question.base));
     let origin = tables.origin(&question.base)?;
     let returned = returned(question, &tables, &origin);
@@ -267,8 +270,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let equivalent = is_equivalent.then(|| full_name(question, &design.as_variant, &described));
     let Configuration { reason, walks, ref protocol, .. } = tables.templates[naming.template];
     let protocol = protocol.rebuilt(naming.variant, design.rules.clone(), &bugs, bounds);
-    Ok(Custom {
-        subject: Configuration {
+    Ok(ResolvedConfig {
+        instance: Configuration {
             name: full_name(question, naming, &described),
             tier: Tier::Full,
             reason,
