@@ -12,7 +12,7 @@ use serde::Deserialize;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Run {
-    pub(crate) bug: Outcome,
+    pub(crate) bug: DemoResult,
     /// Why the outcome is unknown.
     pub(crate) why: Option<String>,
     /// Whether the workaround worked, if the demo tests it.
@@ -30,7 +30,7 @@ pub(crate) struct Run {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Outcome {
+pub(crate) enum DemoResult {
     Present,
     Absent,
     Unknown,
@@ -45,7 +45,7 @@ pub(crate) fn runs(name: &str) -> impl Iterator<Item = (KafkaRelease, &'static R
 }
 
 /// The releases that ran the counterexample or the demo of a bug in Kafka's history.
-pub(crate) fn runs_of_fixed(bug: &Bug) -> Vec<(String, Outcome)> {
+pub(crate) fn runs_of_fixed(bug: &Bug) -> Vec<(String, DemoResult)> {
     #[derive(Deserialize)]
     struct Recorded {
         runs: Vec<OnRelease>,
@@ -53,7 +53,7 @@ pub(crate) fn runs_of_fixed(bug: &Bug) -> Vec<(String, Outcome)> {
     #[derive(Deserialize)]
     struct OnRelease {
         release: String,
-        bug: Outcome,
+        bug: DemoResult,
     }
     static RECORDED: LazyLock<BTreeMap<String, Recorded>> = LazyLock::new(|| {
         serde_json::from_str(include_str!("../data/results/releases.json")).expect("the results are valid")

@@ -9,17 +9,17 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::names::{BrokerName, MessageName};
 use fencepost_fixtures::trace::Step;
 
-use crate::protocols::playable::{Difference, MessageUse, Playable};
+use crate::protocols::replayable::{Difference, MessageUse, Replayable};
 use crate::targets::{Delivery, Reply};
 
 /// The messages that have been sent so far.
-pub(crate) struct Relay<V: Playable> {
+pub(crate) struct Relay<V: Replayable> {
     /// Keyed by the trace's name and the receiver, because the response to a parked request has the same name as the
     /// request.
     sent: BTreeMap<(MessageName, BrokerName), Sent<V>>,
 }
 
-struct Sent<V: Playable> {
+struct Sent<V: Replayable> {
     from: BrokerName,
     content: V::Message,
     label: Option<MessageName>,
@@ -27,7 +27,7 @@ struct Sent<V: Playable> {
     reply_to: Option<(MessageName, BrokerName)>,
 }
 
-impl<V: Playable> Relay<V> {
+impl<V: Replayable> Relay<V> {
     pub(crate) fn new() -> Self {
         Self { sent: BTreeMap::new() }
     }
@@ -90,7 +90,7 @@ impl<V: Playable> Relay<V> {
 }
 
 /// Compares the sent messages with the expected ones by content, because a target chooses its own labels.
-pub(crate) fn compare_sends<V: Playable>(
+pub(crate) fn compare_sends<V: Replayable>(
     expected: &BTreeMap<MessageName, V::Message>,
     got: &BTreeMap<MessageName, V::Message>,
     differences: &mut Vec<Difference>,

@@ -10,7 +10,7 @@ use super::cause::{Cause, Mismatch, Promise, Severity};
 use super::harms::Harms;
 use super::reason::Reason;
 use crate::protocols::panics::Panic;
-use crate::protocols::playable::Difference;
+use crate::protocols::replayable::Difference;
 use crate::targets::{Fault, Place, Unseen};
 
 /// The number of expectations of each kind.

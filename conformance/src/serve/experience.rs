@@ -14,7 +14,7 @@ use fencepost_reference::replica::message::OffsetSpec;
 
 use super::batch::NULL;
 use super::exchange::Exchange;
-use super::outcome::{Offsets, Outcome};
+use super::outcome::{Offsets, PlayResult};
 use super::phase::{Phase, log_end};
 use super::script::LAST_VALUE;
 
@@ -189,17 +189,17 @@ impl Experience {
     }
 
     /// Every harm that the application has suffered, the worst first, or else its one safe outcome.
-    pub(super) fn outcomes(&self, real_leader: &Broker) -> Vec<Outcome> {
+    pub(super) fn outcomes(&self, real_leader: &Broker) -> Vec<PlayResult> {
         let truncated = Offsets::of(self.truncated.iter().copied());
         let mut received: BTreeSet<&Read> = self.earlier.iter().collect();
         let repeated = Offsets::of(self.printed.iter().filter(|read| !received.insert(read)).map(|read| read.offset));
         let may_repeat = self.policy == ResetPolicy::Earliest && truncated.is_some();
-        let mut harms = Vec::from_iter(repeated.clone().filter(|_| !may_repeat).map(Outcome::Repeated));
-        harms.extend(self.wrong_records().map(Outcome::WrongRecords));
-        let wrong_commit = self.wrong_commit.as_ref().map(|_| Outcome::WrongCommitEpoch);
+        let mut harms = Vec::from_iter(repeated.clone().filter(|_| !may_repeat).map(PlayResult::Repeated));
+        harms.extend(self.wrong_records().map(PlayResult::WrongRecords));
+        let wrong_commit = self.wrong_commit.as_ref().map(|_| PlayResult::WrongCommitEpoch);
         if self.error.is_none() && self.printed.last().is_none_or(|last| last.value != LAST_VALUE) {
             // Too many wrong records can end the play before the rest of the log is due.
-            harms.extend((!self.is_over()).then(|| Outcome::Stalled(self.next_offset())));
+            harms.extend((!self.is_over()).then(|| PlayResult::Stalled(self.next_offset())));
             harms.extend(wrong_commit);
             return harms;
         }
@@ -212,18 +212,18 @@ impl Experience {
         let missing = missing.filter(|offset| reported_from.is_none_or(|from| *offset < from));
         let (allowed, skipped): (Vec<i64>, Vec<i64>) = missing.partition(|offset| *offset < self.reset_to);
         if self.error.is_none() || !self.printed.is_empty() {
-            harms.extend(Offsets::of(skipped).map(Outcome::Skipped));
+            harms.extend(Offsets::of(skipped).map(PlayResult::Skipped));
         }
         harms.extend(wrong_commit);
         let end = match (&self.error, truncated, self.policy) {
-            (Some(_), Some(truncated), _) => Outcome::TruncationReported(truncated),
-            (Some(_), None, ResetPolicy::None) if self.found_no_offset => Outcome::Correct,
-            (Some(_), None, _) => Outcome::FalseAlarm,
-            (None, Some(truncated), ResetPolicy::None) => Outcome::TruncationNotReported(truncated),
+            (Some(_), Some(truncated), _) => PlayResult::TruncationReported(truncated),
+            (Some(_), None, ResetPolicy::None) if self.found_no_offset => PlayResult::Correct,
+            (Some(_), None, _) => PlayResult::FalseAlarm,
+            (None, Some(truncated), ResetPolicy::None) => PlayResult::TruncationNotReported(truncated),
             (None, ..) => repeated
-                .map(Outcome::ResetToEarliest)
-                .or(Offsets::of(allowed).map(Outcome::ResetToLatest))
-                .unwrap_or(Outcome::Correct),
+                .map(PlayResult::ResetToEarliest)
+                .or(Offsets::of(allowed).map(PlayResult::ResetToLatest))
+                .unwrap_or(PlayResult::Correct),
         };
         harms.extend((harms.is_empty() || !end.is_safe()).then_some(end));
         harms

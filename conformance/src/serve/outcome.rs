@@ -5,7 +5,7 @@ use std::fmt;
 
 /// What the consuming application experienced. Expectation lists store the displayed text, so it must not change.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-pub(super) enum Outcome {
+pub(super) enum PlayResult {
     /// The application received every record of the final log once.
     Correct,
     /// The consumer lost its position, and `auto.offset.reset=earliest` made it read these offsets again.
@@ -31,7 +31,7 @@ pub(super) enum Outcome {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Offsets(pub(super) BTreeSet<i64>);
 
-impl Outcome {
+impl PlayResult {
     pub(super) fn is_safe(&self) -> bool {
         matches!(self, Self::Correct | Self::ResetToEarliest(_) | Self::ResetToLatest(_) | Self::TruncationReported(_))
     }
@@ -44,7 +44,7 @@ impl Offsets {
     }
 }
 
-impl fmt::Display for Outcome {
+impl fmt::Display for PlayResult {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Correct => write!(out, "correct"),

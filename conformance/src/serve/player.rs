@@ -5,7 +5,7 @@ use std::sync::Mutex;
 use super::batch::stuck_at;
 use super::cluster::Cluster;
 use super::exchange::Exchange;
-use super::outcome::Outcome;
+use super::outcome::PlayResult;
 use super::phase::{Phase, Start};
 use super::script::Script;
 use crate::replay::verdict::PastStep;
@@ -26,8 +26,8 @@ pub(super) trait Application {
 #[derive(Debug)]
 pub(super) struct Play {
     /// The worst harm, or the safe outcome.
-    pub(super) outcome: Outcome,
-    pub(super) further_harms: Vec<Outcome>,
+    pub(super) outcome: PlayResult,
+    pub(super) further_harms: Vec<PlayResult>,
     /// True if the trace's decisive step has happened.
     pub(super) is_decisive: bool,
     /// True if a wait for a commit timed out, although the client has committed before.
@@ -40,7 +40,7 @@ pub(super) struct Play {
 }
 
 impl Play {
-    pub(super) fn outcomes(&self) -> impl Iterator<Item = &Outcome> {
+    pub(super) fn outcomes(&self) -> impl Iterator<Item = &PlayResult> {
         std::iter::once(&self.outcome).chain(&self.further_harms)
     }
 }

@@ -7,13 +7,13 @@ use fencepost_reference::client::rules::{Confirmation, Detection, Rules};
 
 use super::Options;
 use super::exchange::Exchange;
-use super::outcome::Outcome;
+use super::outcome::PlayResult;
 use super::player::Play;
 use super::script::Script;
 use super::server::Traffic;
 use super::simulation::simulate;
 use crate::protocols::consumer::adapter::rules;
-use crate::protocols::playable::Difference;
+use crate::protocols::replayable::Difference;
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::design::Choice;
 use crate::replay::presence::Sign;
@@ -42,7 +42,7 @@ pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options:
     let may_have_reported = configure.reset == ResetPolicy::None && !play.outcome.is_safe();
     // A program with the wrong isolation level cannot pass, but the aborted records that it prints fail it.
     let ignores_isolation = script.has_transactions() && traffic.read_committed == Some(!configure.read_committed);
-    if ignores_isolation && !play.outcomes().any(|outcome| matches!(outcome, Outcome::WrongRecords(_))) {
+    if ignores_isolation && !play.outcomes().any(|outcome| matches!(outcome, PlayResult::WrongRecords(_))) {
         Some("the program does not use the isolation level in $ISOLATION")
     } else if configure.preferred_replica.is_some() && traffic.ignores_preferred_replica {
         Some("the client cannot fetch from a follower (Fetch version 11)")
@@ -78,7 +78,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     let shares = |reference: &Play| {
         play.outcomes().all(|outcome| {
             reference.outcomes().any(|shared| shared == outcome)
-                && (!matches!(outcome, Outcome::Stalled(_) | Outcome::FalseAlarm)
+                && (!matches!(outcome, PlayResult::Stalled(_) | PlayResult::FalseAlarm)
                     || (!play.exchanges.is_empty() && last_contact(play) == last_contact(reference)))
         })
     };
@@ -103,7 +103,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     let notes: Vec<String> = play.cause.clone().or(unfenced).or(missing).into_iter().chain(rejected).collect();
     let mismatch = Mismatch::Client { expected: (&fixed.outcome).into(), got: outcome.into() };
     let cause = Cause { operation: Some(script.situation()), mismatch };
-    let difference = |got: &Outcome| Difference::new("outcome", fixed.outcome.to_string(), got.to_string());
+    let difference = |got: &PlayResult| Difference::new("outcome", fixed.outcome.to_string(), got.to_string());
     let differences = play.outcomes().map(difference).collect();
     // Expectation lists store the step, so it must not depend on when a line of output arrived.
     let failure =
@@ -116,7 +116,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
 pub(super) fn sign_of_kip_320(script: &Script, play: &Play, verdict: &Verdict) -> Option<Sign> {
     let kip_320 = rules::of(Some("kip-320"), None).expect("a consumer variant");
     let without = simulate(script, Rules { detection: Detection::None, ..kip_320 }).outcome;
-    let misses_truncation = matches!(without, Outcome::Skipped(_) | Outcome::TruncationNotReported(_));
+    let misses_truncation = matches!(without, PlayResult::Skipped(_) | PlayResult::TruncationNotReported(_));
     if !misses_truncation || !simulate(script, kip_320).outcome.is_safe() {
         None
     } else if play.outcome.is_safe() {

@@ -1,7 +1,7 @@
 //! Tests each row of the decision tables in docs/protocols/consumers.md.
 
 use fencepost_reference::client::fetching::{Fetching, OnFetchReply, on_fetch_reply};
-use fencepost_reference::client::history::{Divergence, History, divergence};
+use fencepost_reference::client::history::{ConsumedEpochs, Divergence, divergence};
 use fencepost_reference::client::leader::detect_truncation;
 use fencepost_reference::client::message::ReadError;
 use fencepost_reference::client::metadata::{Heard, accept_metadata};
@@ -92,7 +92,7 @@ fn validated_with(
     history: &[(i32, i64)],
     reply: Result<EpochEnd, ReadError>,
 ) -> OnValidationReply {
-    let (position, history) = (position(), History::from_entries(entries(history)));
+    let (position, history) = (position(), ConsumedEpochs::from_entries(entries(history)));
     let asked = Validating {
         state: AwaitValidation,
         position: Some(&position),
@@ -136,7 +136,7 @@ fn validation_responses_match_their_decision_table() {
 #[test]
 fn a_response_for_another_position_is_ignored() {
     let sent = position();
-    let history = History::default();
+    let history = ConsumedEpochs::default();
     let moved = [
         Position { offset: Offset(2), ..sent },
         Position { offset_epoch: Some(LeaderEpoch(2)), ..sent },
@@ -182,7 +182,7 @@ fn each_variant_guesses_an_unknown_divergence_differently() {
 fn the_epoch_history_finds_the_divergence() {
     let part = |history: &[(i32, i64)], offset, answer| {
         let Divergence { offset, finished } =
-            divergence(&History::from_entries(entries(history)), Offset(offset), answer);
+            divergence(&ConsumedEpochs::from_entries(entries(history)), Offset(offset), answer);
         (offset.0, finished)
     };
     assert_eq!(part(&[(0, 0), (1, 1)], 3, end(1, 2)), (2, true), "the leader's epoch ends earlier");

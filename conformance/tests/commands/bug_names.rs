@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use fencepost_conformance::testing::failing_traces;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use crate::sandbox::Sandbox;
 
@@ -64,13 +64,13 @@ fn a_bug_without_a_trace_says_what_exists() {
 
 #[test]
 fn the_reference_agrees_with_the_history_or_cannot_tell() {
-    agree_with_history(history().bugs.iter().skip(5).step_by(9));
+    agree_with_history(release_table().bugs.iter().skip(5).step_by(9));
 }
 
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_reference_agrees_with_the_whole_history_or_cannot_tell() {
-    agree_with_history(history().bugs.iter());
+    agree_with_history(release_table().bugs.iter());
 }
 
 fn agree_with_history(bugs: impl Iterator<Item = &'static Bug>) {
@@ -96,7 +96,7 @@ fn a_bug_does_not_pass_by_the_traces_of_another_that_once_had_its_id() {
 
 #[test]
 fn a_withdrawn_mutant_is_in_no_release_and_keeps_its_traces() {
-    for Bug { id, since, .. } in history().bugs.iter().filter(|bug| bug.is_withdrawn()) {
+    for Bug { id, since, .. } in release_table().bugs.iter().filter(|bug| bug.is_withdrawn()) {
         replay(&format!("{id} --variant {since}"), 2);
     }
     let planted = replay("KAFKA-8335 --variant 2.2.0 --rule KAFKA-8335=undone", 1);

@@ -5,9 +5,9 @@ use std::fmt::Write;
 use fencepost_core::findings::{Finding, Kind};
 use fencepost_fixtures::variants::Harm;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
-use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs};
+use crate::bugs::{DemoResult, Known, Presence, in_words, lines, runs};
 use crate::render::bug::{same_cause, seen, tested};
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
@@ -71,8 +71,8 @@ pub(crate) fn backport(bug: &Bug) -> String {
         "Summary: Backport {} to {affected}\nType: Bug\nPriority: Critical\n\
          Affects versions: {} (reproduced); not reproduced on {}.\n\nDescription\n{}\n",
         bug.id,
-        ran(Outcome::Present),
-        ran(Outcome::Absent),
+        ran(DemoResult::Present),
+        ran(DemoResult::Absent),
         escaped(&format!("{}.\n\n{}", bug.title, bug.backport_request.join("\n\n"))),
     )
 }
@@ -110,7 +110,7 @@ fn versions(finding: &Finding) -> String {
     if !with("absent").is_empty() {
         let _ = write!(text, "; not reproduced on {}", with("absent"));
     }
-    let features = history().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
+    let features = release_table().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     match features.max_by_key(|feature| feature.since) {
         Some(feature) => format!("{text}. It needs {} ({}). Other releases were not run.", feature.title, feature.id),
         None => format!("{text}. Other releases were not run."),

@@ -1,7 +1,7 @@
 //! Laws that the reports keep for every known release, and for many settings.
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use proptest::prelude::*;
 use serde_json::Value;
 
@@ -181,7 +181,7 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
         // These formats take longer, and only the first lines of their advice depend on the settings.
         if values.is_empty() {
             let past: Vec<_> =
-                history().bugs.iter().map(|bug| Match { bug: Known::Fixed(bug), symptom: None }).collect();
+                release_table().bugs.iter().map(|bug| Match { bug: Known::Fixed(bug), symptom: None }).collect();
             all += &lookup::report(&past, &assessments[releases.len() - 1..], false);
             all += &text::report(&assessments, &given, false);
         }

@@ -11,10 +11,10 @@ pub(crate) mod text;
 mod upgrade;
 
 use fencepost_core::findings::{Finding, terms};
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 use fencepost_fixtures::variants::{Harm, KafkaRelease};
 
-use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
+use crate::bugs::{DemoResult, Evidence, Known, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings, Version, oldest_line};
 
@@ -323,7 +323,7 @@ impl Given {
 
 /// Nothing was run on the early access of a feature, so its findings are unknown for a user of it.
 fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'static str) -> bool) -> Option<Presence> {
-    let needed = history().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
+    let needed = release_table().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     let missing: Vec<_> = needed.filter(|feature| release < feature.since).collect();
     let is_in_use = |(since, condition): &'static (KafkaRelease, String)| *since <= release && is_used(condition);
     let reason = format!("you use the early access of {}", missing.first()?.title);
@@ -336,7 +336,7 @@ fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'sta
 /// True if the user runs the early access of KIP-848, and the bug can be in that feature's first stable release.
 /// The early access also replaces the coordinator of classic groups, so no run with the old one clears it.
 fn is_in_early_coordinator(bug: Known, release: KafkaRelease, settings: &Settings) -> bool {
-    let feature = history().features.iter().find(|feature| feature.id == "KIP-848").expect("a known feature");
+    let feature = release_table().features.iter().find(|feature| feature.id == "KIP-848").expect("a known feature");
     let Some((first, of_client)) = &feature.early_access else { return false };
     if !(*first..feature.since).contains(&release) {
         return false;
@@ -365,7 +365,7 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
     let is_shown = bug.shown_by.is_some() && !bug.is_withdrawn() && is_modelled(&bug.protocol, release);
     let read = if is_shown { Evidence::Model } else { Evidence::Sources };
     let shown = runs(bug.demo.as_deref().unwrap_or_default())
-        .filter(|(ran, run)| ran.shares_branch(release) && run.bug == Outcome::Present);
+        .filter(|(ran, run)| ran.shares_branch(release) && run.bug == DemoResult::Present);
     Presence::Present([read].into_iter().chain(shown.map(|(ran, _)| Evidence::Run(Setup::Cluster, ran))).collect())
 }
 

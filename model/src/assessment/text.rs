@@ -7,12 +7,12 @@ use fencepost_core::findings::Finding;
 use fencepost_core::registry::release::closest;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use indexmap::{IndexMap, IndexSet};
 
 use super::actions;
 use super::{Assessment, Entry, Given, Group, assumption};
-use crate::bugs::{Known, Outcome, runs};
+use crate::bugs::{DemoResult, Known, runs};
 use crate::render::bug;
 use crate::render::text::paragraph;
 use crate::settings::{Check, Effect, Mode};
@@ -182,7 +182,9 @@ fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec
         }
     }
     let differences = from.differences(to);
-    for change in history().changes.iter().filter(|one| !is_brief && differences.iter().any(|row| row.id == one.id)) {
+    for change in
+        release_table().changes.iter().filter(|one| !is_brief && differences.iter().any(|row| row.id == one.id))
+    {
         let since = KafkaRelease::listing(change.first_releases());
         changes += &paragraph(&format!("{}, since {since}: {} ({}).", change.protocol, change.title, change.id));
     }
@@ -370,7 +372,7 @@ pub(crate) fn markdown() -> String {
         let model = if finding.configuration.is_empty() { "" } else { "yes" };
         let (classes, scripted) = (finding.classes.join(", "), finding.scripted.join(", "));
         let scripted = (!scripted.is_empty()).then(|| format!("with a scripted controller: {scripted}"));
-        let shown = runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present).map(|(ran, _)| ran);
+        let shown = runs(finding.name).filter(|(_, run)| run.bug == DemoResult::Present).map(|(ran, _)| ran);
         let shown: std::collections::BTreeSet<_> =
             shown.chain(finding.cluster.iter().filter_map(|name| KafkaRelease::named(name))).collect();
         let cluster =

@@ -7,21 +7,25 @@ use std::sync::LazyLock;
 
 use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Change, history};
+use fencepost_fixtures::variants::history::{Change, release_table};
 
 use crate::bugs::{Known, lines, runs};
 use crate::settings::Mode;
 
 /// For each bug and each change in Kafka, the first release of each branch that has the new code.
 static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
-    let changes = history().changes.iter().map(Change::first_releases);
+    let changes = release_table().changes.iter().map(Change::first_releases);
     Known::all().map(Known::fixed_in).chain(changes).collect()
 });
 
 /// The releases that start or end a line, have a fix, or have run a demo.
 pub(super) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
     let surveyed = Finding::all().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
-    lines().into_iter().chain(FIXES.iter().flatten().chain(&history().last_patches).copied()).chain(surveyed).collect()
+    lines()
+        .into_iter()
+        .chain(FIXES.iter().flatten().chain(&release_table().last_patches).copied())
+        .chain(surveyed)
+        .collect()
 });
 
 /// False if the report on this release starts by telling its users to leave it.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Feature, history};
+use fencepost_fixtures::variants::history::{Feature, release_table};
 
 use super::{Known, lines, runs};
 use crate::embedded::Model;
@@ -65,7 +65,7 @@ impl Known {
     /// The feature that the bug needs, and that is not in use under this condition.
     pub(crate) fn unused_feature(self, condition: &str) -> Option<&'static Feature> {
         let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && self.features().contains(id))?;
-        history().features.iter().find(|feature| feature.id == *id)
+        release_table().features.iter().find(|feature| feature.id == *id)
     }
 
     /// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.

@@ -18,12 +18,12 @@ use fencepost_core::registry::names::Name;
 use fencepost_core::registry::variant_of_release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 pub(crate) use self::presence::{Evidence, Presence, Setup};
 pub(crate) use self::search::{Match, search};
 use crate::cause::Limit;
-pub(crate) use crate::demos::{Outcome, runs, runs_of_fixed};
+pub(crate) use crate::demos::{DemoResult, runs, runs_of_fixed};
 use crate::embedded::{MODELS, Model};
 
 /// A bug that the programs can name.
@@ -44,7 +44,7 @@ impl Known {
             .iter()
             .map(Model::name)
             .flat_map(|protocol| Limit::all(protocol).iter().map(move |limit| Self::Limit(limit, protocol)));
-        Finding::all().map(Self::Finding).chain(history().bugs.iter().map(Self::Fixed)).chain(limits)
+        Finding::all().map(Self::Finding).chain(release_table().bugs.iter().map(Self::Fixed)).chain(limits)
     }
 
     /// Accepts every name that a report, a page or a script prints, in any letter case. A demo or a fix that several

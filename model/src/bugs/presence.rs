@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 
-use crate::demos::{Outcome, runs};
+use crate::demos::{DemoResult, runs};
 
 /// Where a release of Kafka has shown a bug. The strongest evidence comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +23,7 @@ impl Setup {
         let named = |names: &[&str]| -> Vec<_> {
             names.iter().map(|name| KafkaRelease::named(name).expect("a known release")).collect()
         };
-        let demos = runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present).map(|(ran, _)| ran);
+        let demos = runs(finding.name).filter(|(_, run)| run.bug == DemoResult::Present).map(|(ran, _)| ran);
         let mut on_cluster: Vec<_> = demos.chain(named(finding.cluster)).collect();
         on_cluster.sort_unstable();
         on_cluster.dedup();
@@ -127,7 +127,7 @@ impl Presence {
             ran.shares_branch(release) && is_unchanged && since.is_none_or(|since| (since <= ran) == (since <= release))
         };
         let evidence = shown.iter().filter(|(_, ran)| covers(*ran)).map(|(setup, ran)| Evidence::Run(*setup, *ran));
-        let (evidence, absent) = (evidence.collect::<Vec<_>>(), with(Outcome::Absent).find(|ran| covers(*ran)));
+        let (evidence, absent) = (evidence.collect::<Vec<_>>(), with(DemoResult::Absent).find(|ran| covers(*ran)));
         match absent {
             Some(ran) if ran == release || evidence.is_empty() => {
                 Self::Absent(format!("its demo ran on {ran} without the bug"), Some(Setup::Cluster))

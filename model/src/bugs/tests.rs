@@ -4,10 +4,10 @@ use fencepost_core::findings::Finding;
 use fencepost_core::registry::config::Question;
 use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use super::{Known, Presence, in_words, is_modelled, lines, search};
-use crate::demos::{Outcome, runs};
+use crate::demos::{DemoResult, runs};
 use crate::embedded::MODELS;
 
 fn release(name: &str) -> KafkaRelease {
@@ -27,7 +27,7 @@ fn each_demo_has_run_on_every_line_that_has_its_features() {
 #[test]
 fn a_findings_first_release_and_symptoms_are_those_that_its_demo_saw() {
     for finding in Finding::all().filter(|finding| finding.demo.is_some()) {
-        for (ran, _) in runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present) {
+        for (ran, _) in runs(finding.name).filter(|(_, run)| run.bug == DemoResult::Present) {
             assert!(finding.can_be_in(ran), "{} is in {ran}", finding.name);
         }
         for symptom in finding.symptoms {
@@ -44,7 +44,7 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
     for finding in Finding::all().filter(|finding| !finding.path.is_empty()) {
         for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.protocol, *ran)) {
             let is_shown = super::presence::model_shows(finding.name, ran);
-            let differs = run.bug != Outcome::Unknown && is_shown != (run.bug == Outcome::Present);
+            let differs = run.bug != DemoResult::Unknown && is_shown != (run.bug == DemoResult::Present);
             differing.extend(differs.then(|| format!("{} is {:?} on {ran}", finding.name, run.bug)));
             compared += 1;
         }
@@ -124,7 +124,7 @@ fn a_pasted_line_finds_its_finding() {
 fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
     let (registry, mut compared) = (Registry::shipped(), 0);
     let mut releases = lines();
-    releases.extend(history().bugs.iter().flat_map(|bug| bug.fixed.iter().copied()));
+    releases.extend(release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().copied()));
     releases.sort_unstable();
     for protocol in MODELS.iter().map(crate::embedded::Model::name) {
         let modelled = releases.iter().filter(|release| is_modelled(protocol, **release)).map(|release| {

@@ -95,7 +95,7 @@ pub(crate) struct Diagnoser<'a> {
     /// The keys that must keep their values.
     pub(crate) pinned: Vec<String>,
     /// The story that the violation comes from. Only its runs can then refute a fix.
-    pub(crate) story: Option<&'a dyn Retelling>,
+    pub(crate) story: Option<&'a dyn StorySearch>,
     /// False to name what the first experiments find, even on a bug's own steps or on a shorter way to a known cause.
     pub(crate) uses_record: bool,
     /// False while it diagnoses another violation on the path of the one in question.
@@ -103,7 +103,7 @@ pub(crate) struct Diagnoser<'a> {
 }
 
 /// A story, as the experiments need it.
-pub(crate) trait Retelling: Sync {
+pub(crate) trait StorySearch: Sync {
     /// A run of the story that violates a property under the rules of `design`. The question has the story's bounds.
     fn violation(&self, diagnoser: &Diagnoser<'_>, design: &Question, property: usize) -> Option<(Question, Script)>;
 }

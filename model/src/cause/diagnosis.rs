@@ -4,7 +4,7 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::findings::{FINDINGS, Finding};
 use fencepost_core::registry::ModelInstance;
 use fencepost_core::registry::config::Question;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use super::limits::Limits;
 use super::repair::fixed_bugs;
@@ -110,7 +110,8 @@ impl Diagnoser<'_> {
 
     /// The repair is the bug's fix, its own key, or today's value of a rule that several fixes have changed.
     fn undone(&self, cause: &Cause, case: &Case) -> Option<Cause> {
-        let (bugs, repair) = (history().bugs.iter().filter(|bug| cause.brings_back(&bug.id, case)), cause.repair()?);
+        let (bugs, repair) =
+            (release_table().bugs.iter().filter(|bug| cause.brings_back(&bug.id, case)), cause.repair()?);
         let stops = |fix: &Repair| *fix == repair || !self.survives(case, [fix]);
         let fixes = bugs.filter_map(|bug| Some((bug, Repair::of_bug(bug).filter(stops)?)));
         let (bug, fix) = fixes.min_by_key(|(bug, fix)| (*fix != repair, bug.violates.is_empty()))?;

@@ -63,7 +63,7 @@ pub(crate) struct Fix {
 
 /// A violation whose story is being told.
 #[derive(Clone, Copy)]
-pub(crate) struct Told<'a> {
+pub(crate) struct ViolatingPath<'a> {
     pub(crate) instance: &'a dyn ModelInstance,
     pub(crate) path: &'a Indices,
     /// The id of the violated property.
@@ -78,17 +78,17 @@ struct Rejection {
 }
 
 impl Mistake {
-    pub(crate) fn of(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Self {
+    pub(crate) fn of(registry: &Registry, violating: ViolatingPath<'_>, diagnosis: Option<&Diagnosis>) -> Self {
         // Without a bug to name, the steps are only compared with those under the repair.
         let cause = diagnosis.and_then(|one| one.known().cloned().or_else(|| one.cause.repair().map(Cause::Design)));
         let cause = cause.unwrap_or(Cause::Unknown);
         let needs_name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
         let name = needs_name.and_then(|one| one.words(Length::Short));
 
-        let case = Diagnoser::quick(registry).case_at(told.instance, told.path, told.property);
-        let fix = case.as_ref().and_then(|case| Fix::by_repair(registry, told, case, &cause));
-        let fix = fix.or_else(|| Fix::by_fixed_variant(told));
-        let runs = Comparison::new(told, case.as_ref(), &cause, fix.as_ref());
+        let case = Diagnoser::quick(registry).case_at(violating.instance, violating.path, violating.property);
+        let fix = case.as_ref().and_then(|case| Fix::by_repair(registry, violating, case, &cause));
+        let fix = fix.or_else(|| Fix::by_fixed_variant(violating));
+        let runs = Comparison::new(violating, case.as_ref(), &cause, fix.as_ref());
         let mut rejection = case.as_ref().and_then(|case| rejection(case, &cause));
 
         let (heading, step, mut why) = match (&cause, runs.diverging_fix()) {
@@ -124,8 +124,8 @@ impl Mistake {
 
 impl Fix {
     /// The same choices after the one change that removes the cause.
-    fn by_repair(registry: &Registry, told: Told<'_>, case: &Case, cause: &Cause) -> Option<Self> {
-        let (repair, script) = (cause.repair()?, told.instance.script(told.path));
+    fn by_repair(registry: &Registry, violating: ViolatingPath<'_>, case: &Case, cause: &Cause) -> Option<Self> {
+        let (repair, script) = (cause.repair()?, violating.instance.script(violating.path));
         let instance = registry.configure(&repaired(&case.question, [&repair])).ok()?.instance;
         let (timeline, flags) = (instance.repeated(&script), instance.flags_after(&script));
         let design = match (cause.kafka_bug(), &repair) {
@@ -135,15 +135,15 @@ impl Fix {
         Some(Self { design, timeline, outcome: Some((instance, flags)) })
     }
 
-    fn by_fixed_variant(told: Told<'_>) -> Option<Self> {
-        let timeline = told.instance.fixed_timeline(told.path)?;
+    fn by_fixed_variant(violating: ViolatingPath<'_>) -> Option<Self> {
+        let timeline = violating.instance.fixed_timeline(violating.path)?;
         Some(Self { design: "in the fixed variant".to_owned(), timeline, outcome: None })
     }
 }
 
 /// A counterexample beside the same choices under its fix.
 struct Comparison<'a> {
-    told: Told<'a>,
+    violating: ViolatingPath<'a>,
     /// `None` if the model cannot repeat steps.
     case: Option<&'a Case>,
     /// The fix, if its run does not violate the property.
@@ -158,15 +158,15 @@ struct Comparison<'a> {
 type Explanation = (Heading, usize, String);
 
 impl<'a> Comparison<'a> {
-    fn new(told: Told<'a>, case: Option<&'a Case>, cause: &Cause, fix: Option<&'a Fix>) -> Self {
-        let Told { timeline, property, .. } = told;
+    fn new(violating: ViolatingPath<'a>, case: Option<&'a Case>, cause: &Cause, fix: Option<&'a Fix>) -> Self {
+        let ViolatingPath { timeline, property, .. } = violating;
         // The fixed variant can avoid these steps to a limit, but that does not make its difference a fix.
         let is_fixable = cause.limit().is_none() || cause.repair().is_some();
         let fix = fix.filter(|fix| is_fixable && fix.timeline.verdict(property).is_none());
         let first_difference = fix.and_then(|fix| timeline.fork(&fix.timeline, property));
         let first_violation = timeline.frames.iter().flat_map(|frame| &frame.violations).next().map(|one| one.since);
         let suspect = first_difference.or(first_violation).unwrap_or(timeline.steps());
-        Self { told, case, fix, diverges: first_difference.is_some(), suspect }
+        Self { violating, case, fix, diverges: first_difference.is_some(), suspect }
     }
 
     fn diverging_fix(&self) -> Option<&'a Fix> {
@@ -175,7 +175,7 @@ impl<'a> Comparison<'a> {
 
     /// The suspect is the bug if the runs agree before it, and it makes the violating decision that the fix does not make.
     fn heading(&self) -> Heading {
-        let (Told { timeline, property, .. }, step) = (self.told, self.suspect);
+        let (ViolatingPath { timeline, property, .. }, step) = (self.violating, self.suspect);
         let Some(fix) = self.diverging_fix() else { return FIRST_VIOLATION };
         let decides_otherwise = timeline.frames[step].scene.events != fix.timeline.frames[step].scene.events;
         let violates = timeline.verdict(property).is_some_and(|violation| violation.since == step);
@@ -184,7 +184,7 @@ impl<'a> Comparison<'a> {
 
     /// What the runs themselves show at the suspect. It serves for a cause without an explanation of its own.
     fn observation(&self) -> String {
-        let (Told { timeline, property, .. }, step) = (self.told, self.suspect);
+        let (ViolatingPath { timeline, property, .. }, step) = (self.violating, self.suspect);
         let contrast = self.diverging_fix().and_then(|fix| timeline.contrast(&fix.timeline, "With the fix", step));
         let violation = timeline.violation(step, Some(property)).map(|violation| timeline.explain(step, violation));
         contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
@@ -197,14 +197,14 @@ impl<'a> Comparison<'a> {
             Cause::Permitted(_) => None,
             // The step is then the violation, and the runs have differed since an earlier one.
             Cause::Design(Repair::Rule { .. }) | Cause::Several | Cause::Unknown if self.diverges => None,
-            _ => self.told.timeline.instead(&self.fix?.timeline, step),
+            _ => self.violating.timeline.instead(&self.fix?.timeline, step),
         }
     }
 
     /// The events of each frame. Those of the steps that a property only supposes are left out.
     fn events(&self) -> Vec<Vec<String>> {
         let mut events = self.case.map(Case::events).unwrap_or_default();
-        events.truncate(self.told.timeline.frames.len());
+        events.truncate(self.violating.timeline.frames.len());
         events
     }
 
@@ -243,7 +243,7 @@ impl<'a> Comparison<'a> {
 
     /// The first difference can be a harmless step, so it is not called the mistake.
     fn of_unknown_mistake(&self, fix: &Fix, rejection: Option<Rejection>) -> Explanation {
-        let Told { timeline, property, .. } = self.told;
+        let ViolatingPath { timeline, property, .. } = self.violating;
         let flaw = rejection.map(|one| one.text + " ").unwrap_or_default();
         let why = format!("{flaw}The run first differs at step {} from the one {}.", self.suspect, fix.design);
         let step = timeline.verdict(property).map_or(timeline.steps(), |violation| violation.since);

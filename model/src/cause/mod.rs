@@ -34,18 +34,18 @@ use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 
-pub(crate) use case::{Case, Diagnoser, Retelling};
+pub(crate) use case::{Case, Diagnoser, StorySearch};
 pub(crate) use diagnosis::Diagnosis;
 pub(crate) use limits::Limit;
 use limits::Limits;
-pub(crate) use mistake::{Fix, Mistake, Told};
+pub(crate) use mistake::{Fix, Mistake, ViolatingPath};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;
 pub(crate) use words::Length;
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
@@ -108,7 +108,7 @@ impl Cause {
     /// True if the cause is this bug of Kafka's history, which the user's rules or mutant have brought back.
     pub(crate) fn brings_back(&self, id: &str, case: &Case) -> bool {
         let Self::Design(repair) = self else { return false };
-        let own = history().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.config.model());
+        let own = release_table().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.config.model());
         bug_on_path(own.filter(|bug| repair.removes(bug, &case.config)), case).is_some()
     }
 

@@ -13,7 +13,7 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use super::Limit;
 
@@ -169,7 +169,7 @@ impl Repair {
 }
 
 pub(super) fn fixed_bugs(config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
-    history().bugs.iter().filter(|bug| bug.protocol == config.model() && !bug.fixed.is_empty())
+    release_table().bugs.iter().filter(|bug| bug.protocol == config.model() && !bug.fixed.is_empty())
 }
 
 /// Completes "It disappears".
@@ -193,7 +193,7 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
             Repair::Mutant(mutant) => {
                 let name = Name::of(&question.base);
                 // Without the mutant, the name can select other bounds. Kafka's fix keeps them.
-                match history()
+                match release_table()
                     .bugs
                     .iter()
                     .find(|bug| bug.protocol == name.protocol && bug.mutant.as_ref() == Some(mutant))

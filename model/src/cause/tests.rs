@@ -5,7 +5,7 @@ use fencepost_core::engine::simulate::Random;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::config::Question;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use super::limits::Limits;
 use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};
@@ -33,7 +33,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     listed.sort_unstable();
     assert!(limits.is_empty() || listed == properties, "`harms` of {protocol} must list each of {properties:?} once");
     for (id, trigger) in unrelated {
-        assert!(history().bugs.iter().any(|bug| bug.id == *id && bug.protocol == protocol), "{id}");
+        assert!(release_table().bugs.iter().any(|bug| bug.id == *id && bug.protocol == protocol), "{id}");
         check(id, Trigger(trigger).names().collect(), &[]);
     }
     if !except.is_empty() {

@@ -4,7 +4,7 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::timeline::Frame;
 use fencepost_core::registry::{ModelInstance, Registry};
 
-use crate::cause::{Diagnosis, Told};
+use crate::cause::{Diagnosis, ViolatingPath};
 use crate::route::mistake_in;
 
 #[derive(Clone)]
@@ -44,8 +44,9 @@ impl Counterexample {
         let Self { path, property, harm, .. } = &*self;
         let timeline =
             instance.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some());
-        let mistake = timeline
-            .map(|timeline| mistake_in(registry, Told { instance, path, property, timeline: &timeline }, cause));
+        let mistake = timeline.map(|timeline| {
+            mistake_in(registry, ViolatingPath { instance, path, property, timeline: &timeline }, cause)
+        });
         self.explanation = mistake
             .filter(|mistake| mistake.why != *harm)
             .map(|one| (one.heading(), format!("{} {}", one.why, one.instead.as_deref().unwrap_or_default())));

@@ -62,8 +62,10 @@ impl Judge<'_> {
             .ignored
             .iter()
             .map(|event| format!("a handler neither changes state nor sends a message: {event}"));
-        let of_story =
-            run.own().zip(run.telling.as_ref()).and_then(|(own, telling)| telling.difference(&own.expected, run));
+        let of_story = run
+            .own()
+            .zip(run.story_report.as_ref())
+            .and_then(|(own, story_report)| story_report.difference(&own.expected, run));
         let mut remarks: Vec<_> = of_story.into_iter().chain(of_row).chain(ignored).map(Remark::Difference).collect();
         let has_violation = violations.iter().any(|one| !one.as_expected);
         let of_bugs = self.remarks.iter().filter(|(instance, _)| Arc::ptr_eq(instance, &run.instance));

@@ -55,13 +55,13 @@ use crate::matrix::{Matrix, MatrixError, Row};
 
 use confirmation::Confirmations;
 use judge::Judge;
-use outcome::{Outcome, Run};
+use outcome::{CheckResult, Run};
 use plan::{Expects, FEW, Job, Plan};
 use progress::Watcher;
 use rows::Columns;
 use schedule::{Decider, Engine, Item, Method, Results, UNKNOWN_SIZE, execute, execute_with};
 use spread::Spread;
-use story::Telling;
+use story::StoryReport;
 use verdict::{Dead, Place, Report};
 
 /// The default check collects coverage labels from this many states per configuration.
@@ -124,7 +124,7 @@ pub(crate) struct Checker<'a> {
 }
 
 impl Checker<'_> {
-    pub(crate) fn run(&self, plan: Plan) -> Result<Outcome, CheckError> {
+    pub(crate) fn run(&self, plan: Plan) -> Result<CheckResult, CheckError> {
         let Self { registry, options, start, .. } = self;
         if options.bless && !plan.is_whole {
             return Err(CheckError::BlessFiltered);
@@ -176,7 +176,7 @@ impl Checker<'_> {
             let experiments = Instant::now();
             // A rule that the story has not reached may take effect with another timing.
             if run.unexpected().next().is_none() {
-                run.telling.iter_mut().for_each(|telling| telling.vary(registry, &options.limits));
+                run.story_report.iter_mut().for_each(|story_report| story_report.vary(registry, &options.limits));
             }
             if !run.passes() && failures < self.explains && (failures < FEW || run.job.is_named) {
                 failures += 1;
@@ -188,7 +188,7 @@ impl Checker<'_> {
             report.add(run, options.spread.as_ref());
         }
         (report.seconds, report.peak_memory_bytes) = (start.elapsed().as_secs_f64(), peak_bytes().unwrap_or(0));
-        Ok(Outcome { plan, report, runs, confirmed: confirmations.confirmed })
+        Ok(CheckResult { plan, report, runs, confirmed: confirmations.confirmed })
     }
 
     /// Searches the jobs, and names the causes of their violations. With `columns`, only the rows of those are wanted.
@@ -239,8 +239,8 @@ impl Checker<'_> {
             runs.push(Run::new(job, item.row, (results, decider, None), has_ended, &options.limits));
         }
         for (job, look) in stories.into_iter().zip(looks) {
-            let (results, telling) = told(job, &item(job), look, options);
-            runs.push(Run::new(job, None, (results, Decider::Story, Some(telling)), false, &options.limits));
+            let (results, story_report) = told(job, &item(job), look, options);
+            runs.push(Run::new(job, None, (results, Decider::Story, Some(story_report)), false, &options.limits));
         }
         // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
         drop(watcher);
@@ -255,15 +255,15 @@ impl Checker<'_> {
 }
 
 /// The results of a story, which `look` already has unless it was too short.
-fn told(job: &Job, item: &Item, look: Option<(Results, Telling)>, options: &Options) -> (Results, Telling) {
-    let Some((short, telling)) = look else { return story::execute(job, item, options) };
+fn told(job: &Job, item: &Item, look: Option<(Results, StoryReport)>, options: &Options) -> (Results, StoryReport) {
+    let Some((short, story_report)) = look else { return story::execute(job, item, options) };
     // A second search decides whether a step is impossible, and the short limit may have ended that one.
-    if !short.is_open() && telling.impossible.is_none() {
-        return (short, telling);
+    if !short.is_open() && story_report.impossible.is_none() {
+        return (short, story_report);
     }
-    let (mut results, telling) = story::execute(job, item, options);
+    let (mut results, story_report) = story::execute(job, item, options);
     results.add_look(short);
-    (results, telling)
+    (results, story_report)
 }
 
 /// Lists the stale parts of the matrix: duplicate rows, rows without a configuration, configurations without a row, and

@@ -22,7 +22,7 @@ use super::own::OwnCheck;
 use super::plan::{Expects, Job, Plan};
 use super::schedule::{Decider, Results};
 use super::scope::Unviolated;
-use super::story::{Telling, Variation};
+use super::story::{StoryReport, Variation};
 use super::verdict::{Report, Verdict};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::matrix::Row;
@@ -36,7 +36,7 @@ pub(crate) struct Run {
     pub(super) row: Option<Row>,
     pub(super) results: Results,
     pub(crate) decider: Decider,
-    pub(crate) telling: Option<Telling>,
+    pub(crate) story_report: Option<StoryReport>,
     /// `None` if the run was cut short.
     pub(crate) unviolated: Option<Unviolated>,
     /// If the model panicked, the steps that lead there.
@@ -57,7 +57,7 @@ impl Run {
     pub(super) fn new(
         job: &Job,
         mut row: Option<Row>,
-        (results, decider, telling): (Results, Decider, Option<Telling>),
+        (results, decider, story_report): (Results, Decider, Option<StoryReport>),
         has_failed_rows: bool,
         limits: &Limits,
     ) -> Self {
@@ -83,7 +83,7 @@ impl Run {
             row,
             results,
             decider,
-            telling,
+            story_report,
             unviolated,
             failed_assertion,
             ended_at_rows,
@@ -118,7 +118,7 @@ impl Run {
     /// Names the causes of these properties' violations. The experiments would meet a failed assertion again.
     pub(super) fn name_causes(&mut self, properties: u64, registry: &Registry) {
         let start = Instant::now();
-        let diagnoser = Story::diagnoser(self.telling.as_ref().map(|telling| &telling.story), registry);
+        let diagnoser = Story::diagnoser(self.story_report.as_ref().map(|story_report| &story_report.story), registry);
         let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
         self.causes = wanted
             .filter_map(|(_, id, path)| Some((id, diagnoser.diagnose_path(self.instance.as_ref(), path, id)?)))
@@ -150,11 +150,11 @@ impl Run {
         let mut all = Vec::new();
         if let Some(rest) = self.unviolated.as_ref().filter(|_| self.job.is_named) {
             // A story can be about work that is refused. If it tests nothing, it lacks evidence.
-            all.extend(rest.missing_work().filter(|_| self.telling.is_none()));
+            all.extend(rest.missing_work().filter(|_| self.story_report.is_none()));
             all.extend(rest.absent_faults(&|key| self.own().is_none_or(|own| own.story.is_none() || own.changes(key))));
         }
         all.extend(self.job.config.iter().flat_map(|config| config.warnings.clone()));
-        all.extend(self.telling.iter().flat_map(|telling| telling.warnings.clone()));
+        all.extend(self.story_report.iter().flat_map(|story_report| story_report.warnings.clone()));
         all
     }
 
@@ -204,7 +204,7 @@ impl Run {
 
     /// Sentences on the limit of the model that a story has met.
     pub(crate) fn story_limit(&self) -> Option<&str> {
-        Some(&self.telling.as_ref()?.limit.as_ref()?.text)
+        Some(&self.story_report.as_ref()?.limit.as_ref()?.text)
     }
 
     /// What must follow the length of this property's counterexample.
@@ -214,7 +214,7 @@ impl Run {
 
     /// What `show` and `explore` need to open it.
     pub(crate) fn arguments(&self) -> &str {
-        self.telling.as_ref().map_or(self.instance.name(), |telling| &telling.arguments)
+        self.story_report.as_ref().map_or(self.instance.name(), |story_report| &story_report.arguments)
     }
 
     /// Its name, and its file if it has one.
@@ -231,7 +231,7 @@ impl Run {
     /// The sentences that every format prints about it. `worded` gives those of a story's variation, if any.
     pub(crate) fn notes(&self, worded: &dyn Fn(&Variation) -> Option<String>) -> Vec<String> {
         let mut notes = Vec::from_iter(self.own().and_then(|own| own.note.clone()));
-        let Some(Telling { story, impossible, variations, .. }) = &self.telling else { return notes };
+        let Some(StoryReport { story, impossible, variations, .. }) = &self.story_report else { return notes };
         if self.unexpected().next().is_none() {
             notes.extend(impossible.iter().map(|one| format!("As expected: {}", one.text)));
             notes.extend(variations.iter().filter_map(worded));
@@ -243,7 +243,7 @@ impl Run {
 }
 
 /// The result of a check.
-pub(crate) struct Outcome {
+pub(crate) struct CheckResult {
     pub(crate) plan: Plan,
     pub(crate) report: Report,
     /// The judged runs, and then the other columns of the tables.
@@ -252,7 +252,7 @@ pub(crate) struct Outcome {
     pub(crate) confirmed: Vec<(String, String)>,
 }
 
-impl Outcome {
+impl CheckResult {
     /// The runs that the exit code and the reports are about.
     pub(crate) fn runs(&self) -> &[Run] {
         &self.runs[..self.runs.partition_point(|run| run.job.is_judged())]
@@ -303,8 +303,8 @@ impl Outcome {
             if let Some(asked) = run.own().and_then(|own| own.asked.as_ref()) {
                 summary["asked"] = json!(asked);
             }
-            if let Some(telling) = &run.telling {
-                summary["story"] = telling.json();
+            if let Some(story_report) = &run.story_report {
+                summary["story"] = story_report.json();
             }
             if let Some(file) = run.file() {
                 summary["file"] = json!(file.display().to_string());

@@ -156,7 +156,7 @@ impl OwnCheck {
     pub(super) fn missing_evidence(&self, run: &Run, registry: &Registry) -> Option<String> {
         let (verdicts, counted) = (&self.expected.verdicts, run.counted());
         let is_stopped = run
-            .telling
+            .story_report
             .as_ref()
             .is_some_and(|one| one.impossible.is_some() || one.limit.is_some() || one.stall.is_some());
         let states_coverage = verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);

@@ -153,7 +153,7 @@ const SYMBOLIC_BEYOND_STATES: u64 = 100_000;
 /// A configuration that is known to be at most this large stays with the explicit search, which uses all threads.
 const EXPLICIT_STATES: u64 = 20_000_000;
 
-struct Told<'a> {
+struct Reporter<'a> {
     watcher: &'a dyn Watcher,
     item: &'a Item,
     job: usize,
@@ -163,7 +163,7 @@ struct Told<'a> {
     sampled: AtomicU64,
 }
 
-impl Observer for Told<'_> {
+impl Observer for Reporter<'_> {
     fn progress(&self, progress: Progress) {
         self.watcher.progress(self.job, self.item, progress);
     }
@@ -202,7 +202,7 @@ pub(super) fn execute_with(
         return (Vec::new(), Vec::new());
     }
     let job = |(index, item)| Job {
-        told: Told { watcher, item, job: index, paths: Mutex::default(), sampled: AtomicU64::new(0) },
+        reporter: Reporter { watcher, item, job: index, paths: Mutex::default(), sampled: AtomicU64::new(0) },
         result: None,
         is_over: false,
     };
@@ -215,14 +215,14 @@ pub(super) fn execute_with(
         let may_be_small = |item: &Item| {
             item.instance.walks().is_none() && (item.weight == UNKNOWN_SIZE || item.weight <= look::LOOK_STATES)
         };
-        let chosen = jobs.iter_mut().filter(|job| !job.is_over && may_be_small(job.told.item)).collect();
+        let chosen = jobs.iter_mut().filter(|job| !job.is_over && may_be_small(job.reporter.item)).collect();
         side_by_side(chosen, options.threads, &|job, spare| {
             job.search(method, &short, whole, spare, &Results::is_open);
         });
     }
     // A search that is known to end comes before one that may take all the time.
     let mut open: Vec<_> = jobs.iter_mut().filter(|job| !job.is_over).collect();
-    open.sort_by_key(|Job { told: Told { item, .. }, .. }| {
+    open.sort_by_key(|Job { reporter: Reporter { item, .. }, .. }| {
         (item.weight == UNKNOWN_SIZE && item.instance.walks().is_none(), std::cmp::Reverse(item.weight))
     });
     // The limit applies to the whole process, so one search can end the others beside it. They then run alone.
@@ -238,7 +238,7 @@ pub(super) fn execute_with(
 
 /// One configuration, which can take several searches.
 struct Job<'a> {
-    told: Told<'a>,
+    reporter: Reporter<'a>,
     result: Option<(Results, Decider)>,
     is_over: bool,
 }
@@ -255,7 +255,7 @@ impl Job<'_> {
     ) {
         let options = &Options { limits: memory::with_room(&options.limits), ..options.clone() };
         let (start, earlier) = (Instant::now(), self.result.take().map(|(results, _)| results));
-        let rows = method.rows_of(self.told.item);
+        let rows = method.rows_of(self.reporter.item);
         let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);
         // The other properties can show a bug that a row does not, but a long search first judges only the rows.
         let has_others = rows.is_some_and(|rows| rows.has_others);
@@ -267,14 +267,14 @@ impl Job<'_> {
             // A design in which one row fails is likely to fail the others.
             expects_violations: rows.is_some_and(|rows| !rows.is_latest && has_failed(rows)),
             spare_threads: Some(spare),
-            ..Request::new(&options.limits, &self.told)
+            ..Request::new(&options.limits, &self.reporter)
         };
-        let (mut results, mut decider) = run(method.engine, options, whole, &request, &self.told);
+        let (mut results, mut decider) = run(method.engine, options, whole, &request, &self.reporter);
         let has_skipped = has_others && !is_short && !matches!(decider, Decider::Stateright | Decider::Walks);
         if has_skipped && results.cut().is_none() && rows.is_some_and(|rows| !rows.have_failed(results.failed())) {
             let rows_alone = results;
             (results, decider) =
-                run(method.engine, options, whole, &Request { properties: u64::MAX, ..request }, &self.told);
+                run(method.engine, options, whole, &Request { properties: u64::MAX, ..request }, &self.reporter);
             results.add_look(rows_alone);
         }
         if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(StopReason::Memory) {
@@ -290,7 +290,7 @@ impl Job<'_> {
         }
         self.result = Some((results, decider));
         if self.is_over {
-            self.told.watcher.finished(self.told.item);
+            self.reporter.watcher.finished(self.reporter.item);
         }
     }
 }
@@ -312,12 +312,18 @@ fn side_by_side<'a>(jobs: Vec<&mut Job<'a>>, threads: usize, work: &(dyn Fn(&mut
     });
 }
 
-fn run(engine: Engine, options: &Options, whole: bool, request: &Request<'_>, told: &Told<'_>) -> (Results, Decider) {
-    let (instance, limits) = (&told.item.instance, &options.limits);
+fn run(
+    engine: Engine,
+    options: &Options,
+    whole: bool,
+    request: &Request<'_>,
+    reporter: &Reporter<'_>,
+) -> (Results, Decider) {
+    let (instance, limits) = (&reporter.item.instance, &options.limits);
     let smoke = (whole && instance.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
     let full = (whole && options.all).then_some(FULL_LABEL_STATES);
     let request = Request {
-        strategy: engine.strategy(Some(told.item.weight)),
+        strategy: engine.strategy(Some(reporter.item.weight)),
         lean: engine == Engine::Lean,
         // The default configurations take a moment each.
         walks: engine == Engine::Auto && instance.tier() == Tier::Full,
@@ -327,13 +333,13 @@ fn run(engine: Engine, options: &Options, whole: bool, request: &Request<'_>, to
     let states = instance.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
     let survey = states.map(|states| states.survey(&request));
     let mut results = if let Some(survey) = &survey {
-        collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
+        collect(reporter.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {
         let spare = request.spare_threads.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
-        let counted = instance.count(Order::DepthFirst, 1 + spare, limits, told);
-        collect(told.item, options, counted, &|property| {
-            let mut shortest = instance.shortest_by_stateright(property, limits, told);
-            let first = told.paths.lock().unwrap_or_else(PoisonError::into_inner).remove(&property);
+        let counted = instance.count(Order::DepthFirst, 1 + spare, limits, reporter);
+        collect(reporter.item, options, counted, &|property| {
+            let mut shortest = instance.shortest_by_stateright(property, limits, reporter);
+            let first = reporter.paths.lock().unwrap_or_else(PoisonError::into_inner).remove(&property);
             shortest.path = shortest.path.into_iter().chain(first).min_by_key(Indices::steps);
             shortest
         })

@@ -27,14 +27,14 @@ pub struct Spread {
     pub width: Width,
 }
 
-struct Told<'a> {
+struct Reporter<'a> {
     watcher: &'a dyn Watcher,
     items: &'a [Item],
     /// The violated properties of the search that was cut short.
     violated: Cell<u64>,
 }
 
-impl Shown for Told<'_> {
+impl Shown for Reporter<'_> {
     fn progress(&self, task: usize, progress: Progress) {
         if let Some(item) = self.items.get(task) {
             self.watcher.progress(task, item, progress);
@@ -75,8 +75,8 @@ pub(super) fn execute(
         models: if spread.team.hosts.len() < 2 { 0 } else { Fingerprint::of(&identities().collect::<Vec<u8>>()) },
     };
     watcher.begin(items);
-    let told = Told { watcher, items, violated: Cell::new(0) };
-    let ran = run(&spread.team, tasks.collect(), &common, &options.limits, &told);
+    let reporter = Reporter { watcher, items, violated: Cell::new(0) };
+    let ran = run(&spread.team, tasks.collect(), &common, &options.limits, &reporter);
     watcher.end();
     let ran = ran?;
     let mut results: Vec<Results> =
@@ -86,7 +86,7 @@ pub(super) fn execute(
         // Only the first unfinished item had started, so only it has progress.
         let (why, progress) = cut.unwrap_or((StopReason::Interrupted, Progress::default()));
         cut = Some((why, Progress::default()));
-        results.push(cut_short(item, options, why, progress, told.violated.take()));
+        results.push(cut_short(item, options, why, progress, reporter.violated.take()));
     }
     // The last search may have finished and still exceed the state limit.
     if let (Some((why, _)), Some(counted)) = (ran.cut, results.last_mut().and_then(|last| last.counted.as_mut())) {

@@ -15,13 +15,13 @@ use super::own::Expected;
 use super::plan::Job;
 use super::schedule::{Item, Results, collect};
 use crate::cause::{Diagnosis, harm_rank};
-use crate::story::{Impossible, Story, Timing, Told};
+use crate::story::{Impossible, Story, StoryResult, Timing};
 
 /// The limit of each search that follows a pass.
 const VARIATION_STATES: u64 = 20_000;
 
 /// What a story's check adds to its verdicts.
-pub(crate) struct Telling {
+pub(crate) struct StoryReport {
     pub(crate) story: Story,
     pub(crate) impossible: Option<Impossible>,
     /// The limit of the model that kept the story from being told to its end.
@@ -61,10 +61,10 @@ pub(crate) struct Variation {
 }
 
 /// Plays the job's story.
-pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Telling) {
+pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, StoryReport) {
     let (start, check) = (Instant::now(), job.own.as_ref().expect("the job has a question"));
     let (story, instance) = (check.story.as_ref().expect("it is a story"), item.instance.as_ref());
-    let Told { played, impossible, limit, stall, warnings } = story.tell(instance, &options.limits);
+    let StoryResult { played, impossible, limit, stall, warnings } = story.tell(instance, &options.limits);
     let mut counted = played.counted.clone();
     let is_expected = |index: &usize| check.expected.verdicts.get(index).is_some_and(|one| one.is_failure());
     // A limit leaves the story undecided, unless it has already failed.
@@ -79,7 +79,7 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Te
     };
     let conditions = (instance.properties().len()..).zip(instance.conditions());
     let is_unexpected = |stop: &Impossible| check.expected.impossible != Some(stop.step);
-    let telling = Telling {
+    let story_report = StoryReport {
         is_stuck: limit.is_none() && impossible.as_ref().is_some_and(is_unexpected),
         story: story.clone(),
         impossible,
@@ -92,10 +92,10 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, Te
         left: conditions.filter(|(bit, _)| counted.applied >> bit & 1 == 1).map(|(_, one)| one.outside).collect(),
     };
     let results = collect(item, options, counted, &run);
-    (Results { seconds: start.elapsed().as_secs_f64(), ..results }, telling)
+    (Results { seconds: start.elapsed().as_secs_f64(), ..results }, story_report)
 }
 
-impl Telling {
+impl StoryReport {
     /// Says how the story's end differs from the expected one.
     pub(super) fn difference(&self, expected: &Expected, run: &Run) -> Option<String> {
         let is_cut = run.counted().cut.is_some();

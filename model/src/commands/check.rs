@@ -16,7 +16,7 @@ use fencepost_fixtures::program::Outputs;
 use fencepost_fixtures::program::ledger::Conclusion;
 
 use super::checkout;
-use crate::check::outcome::Outcome;
+use crate::check::outcome::CheckResult;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::{Expects, FEW, Job, Plan};
 use crate::check::schedule::Engine;
@@ -231,7 +231,7 @@ impl Arguments {
         directory: Option<&Path>,
         reports: &Reports,
         registry: &Registry,
-    ) -> Result<Outcome, CliError> {
+    ) -> Result<CheckResult, CliError> {
         if self.alternatives && plan.comparisons.iter().all(|one| one.kip.is_none()) {
             warn("--alternatives has an effect only with the name of a KIP");
         }

@@ -13,7 +13,7 @@ use fencepost_fixtures::program::ledger::{Cause, Conclusion};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 
 use crate::error::CliError;
-use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, ledger_of, report};
+use crate::hunt::{FailOn, Hunt, HuntResult, Label, Options, conclusion, ledger_of, report};
 use crate::output::reports::Reports;
 use crate::output::saving::{Checker, save};
 use crate::request::hunted::Hunted;
@@ -100,7 +100,7 @@ pub(super) struct Arguments {
 }
 
 /// Each hunt's outcome, what each has left of its time limit, and the folder of `--save`.
-type Finished<'a> = (Vec<Outcome>, Vec<Duration>, Option<OutputFolder<'a>>);
+type Finished<'a> = (Vec<HuntResult>, Vec<Duration>, Option<OutputFolder<'a>>);
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
@@ -210,7 +210,7 @@ impl Arguments {
 }
 
 /// Runs a hunt, and shows its progress.
-fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> Outcome {
+fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> HuntResult {
     hunt.design.warnings.iter().for_each(|warning| warn(warning));
     let (on_exit, deadline) = (reports.clone(), limits.deadline.and_then(|end| end.checked_add(SHRINKING)));
     let limits = Limits { deadline, memory_bytes: None, ..limits };

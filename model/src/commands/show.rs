@@ -12,7 +12,7 @@ use fencepost_core::registry::config::Question;
 use fencepost_core::registry::{ModelInstance, Registry, RenderError};
 
 use crate::bugs::Known;
-use crate::cause::{Diagnoser, Length, Mistake, Told};
+use crate::cause::{Diagnoser, Length, Mistake, ViolatingPath};
 use crate::check::length;
 use crate::check::scope::Unviolated;
 use crate::error::CliError;
@@ -362,7 +362,11 @@ fn mistake(diagnoser: &Diagnoser<'_>, instance: &dyn ModelInstance, path: &Indic
     let timeline =
         instance.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some())?;
     let cause = diagnoser.diagnose_path(instance, path, property);
-    Some(mistake_in(diagnoser.registry, Told { instance, path, property, timeline: &timeline }, cause.as_ref()))
+    Some(mistake_in(
+        diagnoser.registry,
+        ViolatingPath { instance, path, property, timeline: &timeline },
+        cause.as_ref(),
+    ))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.

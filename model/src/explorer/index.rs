@@ -6,7 +6,7 @@ use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use indexmap::IndexMap;
 use serde::Serialize;
 
@@ -86,7 +86,7 @@ pub(super) fn list_once(overview: &mut Vec<(&str, Vec<Summary<'_>>)>, bugs: &mut
 pub(super) fn releases() -> Vec<KafkaRelease> {
     let seen = Finding::all().flat_map(|finding| finding.classes.iter().chain(finding.cluster));
     let mut all: Vec<_> = seen.filter_map(|name| KafkaRelease::named(name)).chain(KafkaRelease::lines()).collect();
-    all.extend(&history().replayed);
+    all.extend(&release_table().replayed);
     all.sort_unstable_by(|one, other| other.cmp(one));
     all.dedup();
     all
@@ -172,7 +172,7 @@ pub(super) fn bugs<'a>(
         }
     }));
     let has_no_model = |bug: &&'static _| complete && !findings.is_empty() && NamedBug::of(Known::Fixed(bug)).is_none();
-    all.extend(history().bugs.iter().filter(has_no_model).map(|bug| Bug {
+    all.extend(release_table().bugs.iter().filter(has_no_model).map(|bug| Bug {
         impact: Some(bug.impact.trim_end_matches('.')),
         words: bug.names.join(" "),
         link: format!("index.html#search={}", normalized(&bug.id)),

@@ -18,7 +18,7 @@ use super::catalogue::{Counterexample, Group, Sides};
 use super::own::PlainRun;
 use super::{index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Diagnoser, Diagnosis, Fix, Length, Told};
+use crate::cause::{Diagnoser, Diagnosis, Fix, Length, ViolatingPath};
 use crate::check::scope::{Standing, Unviolated};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
@@ -142,10 +142,10 @@ impl<'a> Pages<'a> {
         let unfit = || RenderError::Trace(format!("the path of {} no longer fits the model", entry.name));
         let timeline = instance.timeline(&path).ok_or_else(unfit)?;
         let verdict = timeline.verdict(property).ok_or_else(unfit)?;
-        let told = Told { instance: instance.as_ref(), path: &path, property, timeline: &timeline };
+        let violating = ViolatingPath { instance: instance.as_ref(), path: &path, property, timeline: &timeline };
         let stored = || Diagnoser::quick(self.1).diagnose_path(instance.as_ref(), &path, property);
         let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
-        let mut mistake = mistake_in(self.1, told, cause.as_ref());
+        let mut mistake = mistake_in(self.1, violating, cause.as_ref());
         let (mut heading, mut sides) = (mistake.heading(), Sides { own: "without the fix", other: "with the fix" });
         if let Some((other, words)) = &entry.compared {
             let (script, lead) = (instance.script(&path), words.other.replacen('w', "W", 1));
@@ -165,7 +165,7 @@ impl<'a> Pages<'a> {
         runs.extend(fix.map(|fix| {
             let (sheet, harms) = (
                 fix.timeline.sheet(property, Some(&timeline), &|_| true),
-                self.left(told, fix, sides, cause.is_some()),
+                self.left(violating, fix, sides, cause.is_some()),
             );
             context! { is_fixed => true, harms, sheet => Serde(sheet) }
         }));
@@ -206,9 +206,9 @@ impl<'a> Pages<'a> {
 
     /// The violations that the run with the fix has, each with the reason. Experiments name its cause if they have named
     /// that of the counterexample.
-    fn left(&self, told: Told<'_>, fix: &Fix, sides: Sides, names_causes: bool) -> Vec<Value> {
+    fn left(&self, violating: ViolatingPath<'_>, fix: &Fix, sides: Sides, names_causes: bool) -> Vec<Value> {
         let cause_of = |id: &str| {
-            let name = fix.outcome.as_ref().map_or(told.instance.name(), |(instance, _)| instance.name());
+            let name = fix.outcome.as_ref().map_or(violating.instance.name(), |(instance, _)| instance.name());
             let mut question = Question::parse(name).ok()?;
             if fix.outcome.is_none() {
                 let base = Name { variant: "fixed", mutant: None, ..Name::of(&question.base) }.to_string();
@@ -217,15 +217,15 @@ impl<'a> Pages<'a> {
             let diagnoser = Diagnoser::quick(self.1);
             Some(diagnoser.diagnose(&diagnoser.case(
                 question,
-                told.instance.find_property(id).ok()?,
-                &told.instance.script(told.path),
+                violating.instance.find_property(id).ok()?,
+                &violating.instance.script(violating.path),
             )?))
         };
         let mut all: Vec<_> =
             first_violations(&fix.timeline).into_keys().filter_map(|id| fix.timeline.verdict(id)).collect();
         all.sort_by_key(|one| one.since);
         let explained = all.into_iter().map(|one| {
-            let why = why_left(one, told, sides, names_causes.then(|| cause_of(one.id)).flatten());
+            let why = why_left(one, violating, sides, names_causes.then(|| cause_of(one.id)).flatten());
             let text = one.harm.as_ref().map(|harm| &harm.text);
             context! { step => one.since, name => one.name, statement => one.statement, text, why }
         });
@@ -233,11 +233,16 @@ impl<'a> Pages<'a> {
     }
 }
 
-/// Why the second run of a page has this violation. `told` is the first run.
-fn why_left(violation: &timeline::Violation, told: Told<'_>, sides: Sides, cause: Option<Diagnosis>) -> String {
+/// Why the second run of a page has this violation. `violating` is the first run.
+fn why_left(
+    violation: &timeline::Violation,
+    violating: ViolatingPath<'_>,
+    sides: Sides,
+    cause: Option<Diagnosis>,
+) -> String {
     let (name, Sides { own, other }) = (violation.name, sides);
-    let relation = match told.timeline.verdict(violation.id) {
-        _ if violation.id == told.property => format!("These steps violate {name} {other} too."),
+    let relation = match violating.timeline.verdict(violation.id) {
+        _ if violation.id == violating.property => format!("These steps violate {name} {other} too."),
         Some(first) => format!("{name} is another property, which also fails {own}, at step {}.", first.since),
         None => format!("{name} is another property, which these steps do not violate {own}."),
     };

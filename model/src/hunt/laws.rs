@@ -8,7 +8,7 @@ use fencepost_core::registry::Registry;
 use fencepost_core::registry::config::Question;
 
 use super::baseline::Effect;
-use super::{Entry, Hunt, Label, Options, Outcome};
+use super::{Entry, Hunt, HuntResult, Label, Options};
 use crate::embedded::MODELS;
 
 /// A design with a random fix of a finding, and the same design without it. Another random fix is in both.
@@ -24,7 +24,7 @@ fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
 }
 
 /// The two sides have different seeds and efforts, so that they find different paths.
-fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> Outcome {
+fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> HuntResult {
     let mut hunt = Hunt::alone(registry, design.clone(), Options::with_effort(1), None).expect("a design");
     hunt.options.seed = seed + 1;
     hunt.set_baseline(baseline.clone()).expect("a design");
@@ -44,7 +44,7 @@ fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u
     outcome
 }
 
-fn names(outcome: &Outcome, effect: Effect) -> BTreeSet<String> {
+fn names(outcome: &HuntResult, effect: Effect) -> BTreeSet<String> {
     let all = outcome.entries.iter().chain(&outcome.fixed);
     all.filter(|entry| entry.effect() == Some(effect)).map(Entry::name).collect()
 }

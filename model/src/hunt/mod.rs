@@ -128,7 +128,7 @@ pub(crate) enum FailOn {
 }
 
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
-pub(crate) struct Outcome {
+pub(crate) struct HuntResult {
     pub(crate) label: Label,
     /// The design in words, without the user's changes.
     variant: String,
@@ -164,11 +164,11 @@ pub(crate) struct Outcome {
 }
 
 /// Each hunt needs evidence of its own.
-pub(crate) fn conclusion(outcomes: &[Outcome]) -> Conclusion {
+pub(crate) fn conclusion(outcomes: &[HuntResult]) -> Conclusion {
     ledger_of(outcomes).close()
 }
 
-pub(crate) fn ledger_of(outcomes: &[Outcome]) -> Ledger {
+pub(crate) fn ledger_of(outcomes: &[HuntResult]) -> Ledger {
     let mut ledger = Ledger::default();
     for outcome in outcomes {
         outcome.enter(&mut ledger);
@@ -176,7 +176,7 @@ pub(crate) fn ledger_of(outcomes: &[Outcome]) -> Ledger {
     ledger
 }
 
-impl Outcome {
+impl HuntResult {
     fn conclusion(&self) -> Conclusion {
         conclusion(std::slice::from_ref(self))
     }
@@ -374,7 +374,7 @@ impl<'a> Hunt<'a> {
     }
 
     /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
-    pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
+    pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> HuntResult {
         let start = self.created;
         let has_found_wanted = self.watch(start, progress);
         if let Some(baseline) = self.baseline.as_ref().filter(|_| !has_found_wanted && self.work().cut.is_none()) {
@@ -410,7 +410,7 @@ impl<'a> Hunt<'a> {
             Coverage::new(&self, &work.ladder, &work.tally)
         };
         let is_whole = is_safe && !has_found_wanted && cut.is_none();
-        let mut outcome = Outcome {
+        let mut outcome = HuntResult {
             cost: is_whole.then(|| self.cost(&entries, self.options.effort.unwrap_or(start.elapsed()))).flatten(),
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             wanted: self.wanted.clone(),

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::baseline::{Effect, Presence};
 use super::costs::Cost;
-use super::{Entry, Label, Outcome, conclusion};
+use super::{Entry, HuntResult, Label, conclusion};
 use crate::cause::{Case, Cause, Length, rejected_in};
 use crate::check::verdict::Answer;
 use crate::render::check::markdown::{code_block, page, row};
@@ -19,7 +19,7 @@ use crate::render::steps::counted;
 use crate::render::text::{aligned, covered, hanging, numbered, paragraph};
 use crate::route::inflected;
 
-pub(crate) fn text(outcome: &Outcome, verbose: bool) -> String {
+pub(crate) fn text(outcome: &HuntResult, verbose: bool) -> String {
     let length = match outcome.effort {
         Some(effort) => format!("with effort {} and", effort.as_secs()),
         None => format!("for {:.0} s, with", outcome.seconds),
@@ -38,10 +38,10 @@ pub(crate) fn text(outcome: &Outcome, verbose: bool) -> String {
 }
 
 /// The last lines of the command: the totals of each hunt, with the worst result at the end.
-pub(crate) fn result(outcomes: &[Outcome]) -> String {
+pub(crate) fn result(outcomes: &[HuntResult]) -> String {
     let mut sorted: Vec<_> = outcomes.iter().collect();
     sorted.sort_by_key(|outcome| outcome.conclusion().exit_code());
-    let line = |outcome: &Outcome| {
+    let line = |outcome: &HuntResult| {
         let word = ["PASS", "FAIL"].get(usize::from(outcome.conclusion().exit_code())).unwrap_or(&"ERROR");
         let name = if outcomes.len() > 1 { format!("{}: ", outcome.label.name) } else { String::new() };
         format!("{word}  {name}{}\n", totals(outcome))
@@ -50,14 +50,14 @@ pub(crate) fn result(outcomes: &[Outcome]) -> String {
 }
 
 /// The number of bugs on which the change has this effect.
-fn count(outcome: &Outcome, effect: Effect) -> usize {
+fn count(outcome: &HuntResult, effect: Effect) -> usize {
     let all = outcome.entries.iter().chain(&outcome.fixed);
     let costs = usize::from(effect == Effect::Added && outcome.cost.is_some());
     costs + all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none()).count()
 }
 
 /// The numbers of known bugs, of causes that are not known, and of permitted losses in the design.
-fn kinds(Outcome { entries, .. }: &Outcome) -> [usize; 3] {
+fn kinds(HuntResult { entries, .. }: &HuntResult) -> [usize; 3] {
     let permitted = entries.iter().filter(|entry| entry.cause().permitted().is_some()).count();
     let unknown = entries.iter().filter(|entry| entry.cause().is_new() || entry.is_at_boundary).count();
     [entries.len() - unknown - permitted, unknown, permitted]
@@ -67,7 +67,7 @@ fn with_noun(count: usize, noun: &str) -> String {
     format!("{count} {}", inflected(noun, count != 1))
 }
 
-fn headline(outcome: &Outcome) -> String {
+fn headline(outcome: &HuntResult) -> String {
     let (variant, [known, unknown, permitted]) = (&outcome.variant, kinds(outcome));
     let [fixed, added] = [Effect::Fixed, Effect::Added].map(|effect| count(outcome, effect));
     let sentence = match (outcome.is_changed, outcome.has_found_wanted || outcome.cut.is_some()) {
@@ -86,7 +86,7 @@ fn headline(outcome: &Outcome) -> String {
 }
 
 /// The counts, and why they do not explain the exit code.
-fn totals(outcome: &Outcome) -> String {
+fn totals(outcome: &HuntResult) -> String {
     let ([known, unknown, permitted], conclusion) = (kinds(outcome), outcome.conclusion());
     let mut parts = vec![format!("{unknown} new, {known} known")];
     if outcome.is_changed {
@@ -125,7 +125,7 @@ fn heading(Label { name, design, .. }: &Label) -> String {
 }
 
 /// False for a known cause that the change leaves as it is, unless the user has asked for it.
-fn is_notable(outcome: &Outcome, entry: &Entry) -> bool {
+fn is_notable(outcome: &HuntResult, entry: &Entry) -> bool {
     let is_wanted = |name: &String| *name == entry.name() || entry.properties.contains(&name.as_str());
     entry.compared.as_ref().is_some_and(|one| !matches!(one.presence, Presence::Same(_)))
         || entry.is_new()
@@ -135,7 +135,7 @@ fn is_notable(outcome: &Outcome, entry: &Entry) -> bool {
 }
 
 /// The rows of the comparison, and then each of the fixed entries and of the selected ones.
-fn findings(outcome: &Outcome, is_shown: &dyn Fn(&Entry) -> bool) -> String {
+fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     let (shown, hidden): (Vec<_>, Vec<_>) = outcome.entries.iter().partition(|entry| is_shown(entry));
     let mut rows = vec![["", "", &outcome.variant, "with the change"].map(str::to_owned).to_vec()];
     rows.extend(outcome.fixed.iter().filter_map(|entry| cells(entry, true)));
@@ -194,7 +194,7 @@ fn title(entry: &Entry) -> String {
     format!("{lead}{title}")
 }
 
-fn details(outcome: &Outcome, entry: &Entry) -> String {
+fn details(outcome: &HuntResult, entry: &Entry) -> String {
     let case = &entry.case;
     let steps = match stall(case) {
         Some(stall) => {
@@ -208,7 +208,7 @@ fn details(outcome: &Outcome, entry: &Entry) -> String {
 }
 
 /// What the experiments on the other side have shown.
-fn comparison(outcome: &Outcome, entry: &Entry) -> String {
+fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
     let Some(compared) = &entry.compared else { return String::new() };
     let is_of_baseline = outcome.fixed.iter().any(|one| std::ptr::eq(one, entry));
     let there = if is_of_baseline { "With the change".to_owned() } else { format!("In {}", outcome.variant) };
@@ -288,15 +288,15 @@ fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
     format!("  In the end, {what}\n{}  The last state:\n{}", indented(&repeated_steps.join("\n")), indented(last_state))
 }
 
-fn coverage(outcome: &Outcome) -> String {
+fn coverage(outcome: &HuntResult) -> String {
     let fixes = outcome.entries.iter().any(|entry| entry.cause().repair().is_some());
     let assumed = assumptions(&outcome.assumptions);
     format!("{}{assumed}This says nothing about bounds that were not exhausted.\n", outcome.coverage.text(fixes))
 }
 
 /// The report of one hunt. Several hunts each have theirs under `hunts`.
-pub(crate) fn json(outcomes: &[Outcome]) -> String {
-    let of_one = |outcome: &Outcome| {
+pub(crate) fn json(outcomes: &[HuntResult]) -> String {
+    let of_one = |outcome: &HuntResult| {
         let conclusion = outcome.conclusion();
         json!({
             "version": env!("CARGO_PKG_VERSION"),
@@ -339,7 +339,7 @@ pub(crate) fn json(outcomes: &[Outcome]) -> String {
 }
 
 /// One suite per hunt, and one test per cause.
-pub(crate) fn junit(outcomes: &[Outcome]) -> String {
+pub(crate) fn junit(outcomes: &[HuntResult]) -> String {
     let mut report = Report::new(program());
     for outcome in outcomes {
         let mut suite = TestSuite::new(&outcome.label.name);
@@ -388,7 +388,7 @@ pub(crate) fn junit(outcomes: &[Outcome]) -> String {
 }
 
 /// A table of the hunts, then what each fixes, adds or fails for, and then all causes and the coverage, folded.
-pub(crate) fn markdown(outcomes: &[Outcome]) -> String {
+pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
     let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
     let result = match conclusion(outcomes).exit_code() {
         0 if entries().next().is_none() => "no violation found",
@@ -400,7 +400,7 @@ pub(crate) fn markdown(outcomes: &[Outcome]) -> String {
     };
     let warned = if outcomes.iter().all(|one| one.coverage.warnings.is_empty()) { "" } else { "; see the warnings" };
     let (mut rows, mut sections, mut folded) = (String::new(), Vec::new(), String::new());
-    for outcome @ Outcome { label, coverage: covered, .. } in outcomes {
+    for outcome @ HuntResult { label, coverage: covered, .. } in outcomes {
         let [tried, absent] = covered.brief();
         let failure = (outcome.conclusion().exit_code() != 0).then(|| totals(outcome));
         rows += &row(

@@ -11,7 +11,7 @@ use fencepost_core::findings::{FINDINGS, Finding};
 use fencepost_core::registry::config::{Question, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{GENERAL, Registry};
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 use indexmap::IndexMap;
 
 use super::boundaries::Boundary;
@@ -314,7 +314,7 @@ impl Hunt<'_> {
         };
         self.wanted.contains(&stored.about)
             || mutant == about
-            || history().bugs.iter().any(|bug| bug.id == stored.about && is_undone(bug))
+            || release_table().bugs.iter().any(|bug| bug.id == stored.about && is_undone(bug))
             || self.design.changed_rules.iter().any(|(key, value)| stored.about.split_once('=') == Some((key, value)))
             || fix.is_some_and(|(key, _)| has_changed(key)) && self.lacks_fix(stored)
     }

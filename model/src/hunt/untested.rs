@@ -6,7 +6,7 @@ use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
-use super::{Hunt, Outcome};
+use super::{Hunt, HuntResult};
 use crate::check::effects::without_each_rule;
 
 /// A rule's effect is sought on these walks in each set of bounds, or in this many states of a violation's bounds.
@@ -17,7 +17,7 @@ const DRAWS: u64 = 200;
 
 impl Hunt<'_> {
     /// One sentence per key.
-    pub(super) fn untested(&self, outcome: &Outcome) -> Vec<String> {
+    pub(super) fn untested(&self, outcome: &HuntResult) -> Vec<String> {
         let rules =
             without_each_rule(&self.given, &self.design, &|question| self.diagnoser.registry.configure(question).ok());
         let is_accepted = |key: &str| self.options.untested.iter().any(|name| name.eq_ignore_ascii_case(key));
@@ -26,7 +26,7 @@ impl Hunt<'_> {
         outcome.coverage.absent_pins.iter().cloned().chain(idle).collect()
     }
 
-    fn differs_from(&self, without: &ResolvedConfig, outcome: &Outcome) -> bool {
+    fn differs_from(&self, without: &ResolvedConfig, outcome: &HuntResult) -> bool {
         let limits = Limits { states: Some(STATES), ..self.diagnoser.limits.clone() };
         let drawn = (0..DRAWS).map(|number| {
             let (size, levels) = self.plan.draw(&mut Random::new(self.options.seed, number), None);

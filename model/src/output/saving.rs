@@ -14,7 +14,7 @@ use fencepost_core::registry::config::Question;
 use fencepost_fixtures::program::{OutputFolder, printable};
 
 use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};
-use crate::check::outcome::Outcome;
+use crate::check::outcome::CheckResult;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::Plan;
 use crate::check::progress::Nothing;
@@ -35,7 +35,7 @@ const MOST_STATES: u64 = 20_000_000;
 /// Several hunts can find the same cause, so each then has a numbered folder. `times` has the time that each has left.
 /// Returns the limit that has kept a file from being checked, unless it is the same on every machine.
 pub(crate) fn save(
-    outcomes: &[hunt::Outcome],
+    outcomes: &[hunt::HuntResult],
     times: &[Duration],
     (mut folder, root): (OutputFolder<'_>, &Path),
     checker: &Checker<'_>,
@@ -273,7 +273,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks the draft's text, with `fix` as a flag would apply it. An error says why there is no result.
-    fn check(&self, draft: &Draft, fix: Option<&Repair>, names_causes: bool) -> Result<Outcome, String> {
+    fn check(&self, draft: &Draft, fix: Option<&Repair>, names_causes: bool) -> Result<CheckResult, String> {
         let options = &self.options;
         if let Some(cut) = options.limits.stopped() {
             return Err(self.cut_short(cut));

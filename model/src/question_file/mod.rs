@@ -14,7 +14,7 @@ use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
@@ -279,7 +279,8 @@ pub(crate) fn property_advice(protocol: &str) -> String {
 /// True if a release has an old bug again when a user gives this value. A printed default must not have that effect, so a
 /// printed file keeps the user's own value in its configuration's name.
 fn brings_a_bug_back(key: &str, value: &str) -> bool {
-    value == "false" && history().bugs.iter().any(|bug| bug.returns_without.as_ref().is_some_and(|[own, _]| own == key))
+    value == "false"
+        && release_table().bugs.iter().any(|bug| bug.returns_without.as_ref().is_some_and(|[own, _]| own == key))
 }
 
 /// Splits a list such as `lost-ack, KIP 279 and KIP-320`.

@@ -9,7 +9,7 @@ use fencepost_core::registry::config::Question;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::bugs::{Known, is_modelled, lines};
 use crate::cause::{Case, Diagnoser, Limit, Repair};
@@ -49,10 +49,10 @@ fn changes(releases: BTreeSet<KafkaRelease>, is_shown: impl Fn(KafkaRelease) -> 
 
 /// Any other release has the same history as the one before it.
 fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
-    let bugs = history().bugs.iter().filter(|bug| bug.protocol == protocol);
+    let bugs = release_table().bugs.iter().filter(|bug| bug.protocol == protocol);
     let mut all: BTreeSet<_> = bugs.flat_map(|bug| bug.fixed.iter().copied().chain([bug.since])).collect();
-    all.extend(history().features.iter().map(|feature| feature.since));
-    all.extend(history().changes.iter().filter(|change| change.protocol == protocol).map(|change| change.since));
+    all.extend(release_table().features.iter().map(|feature| feature.since));
+    all.extend(release_table().changes.iter().filter(|change| change.protocol == protocol).map(|change| change.since));
     all.extend(lines());
     all
 }

@@ -5,10 +5,10 @@ use std::fmt::Write;
 
 use fencepost_core::engine::program;
 use fencepost_core::findings::Finding;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use super::unmodelled::instead;
-use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs, runs_of_fixed};
+use crate::bugs::{DemoResult, Known, Presence, in_words, lines, runs, runs_of_fixed};
 use crate::cause::Limit;
 use crate::render::text::paragraph;
 use crate::route::NamedBug;
@@ -117,7 +117,7 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
     let is_sibling =
         |other: &&Bug| other.id != bug.id && other.names.iter().any(|name| *name == bug.id || bug.names.contains(name));
     facts.extend(
-        history().bugs.iter().filter(is_sibling).map(|other| format!("See also {}: {}.", other.id, other.title)),
+        release_table().bugs.iter().filter(is_sibling).map(|other| format!("See also {}: {}.", other.id, other.title)),
     );
     if NamedBug::of(Known::Fixed(bug)).is_none() {
         facts.push(format!("No model has a counterexample for it. {}", instead(Known::Fixed(bug))));
@@ -129,7 +129,7 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
 /// Says on which releases the bug's steps were run.
 pub(crate) fn run_or_read(bug: &Bug) -> String {
     let all = runs_of_fixed(bug);
-    let results = [(Outcome::Present, "appeared"), (Outcome::Absent, "did not appear")].map(|(outcome, verb)| {
+    let results = [(DemoResult::Present, "appeared"), (DemoResult::Absent, "did not appear")].map(|(outcome, verb)| {
         let releases: Vec<_> = all.iter().filter(|(_, own)| *own == outcome).map(|(ran, _)| ran.as_str()).collect();
         (!releases.is_empty()).then(|| format!("{verb} on {}", releases.join(", ")))
     });
@@ -238,7 +238,7 @@ pub(crate) fn tested(finding: &Finding, run: &str) -> String {
 
 /// The newest feature that the finding needs, in words.
 pub(crate) fn feature(finding: &Finding) -> Option<String> {
-    let features = history().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
+    let features = release_table().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     let newest = features.max_by_key(|feature| feature.since)?;
     Some(format!("{} ({}, since {})", newest.title, newest.id, newest.since))
 }

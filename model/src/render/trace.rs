@@ -10,7 +10,7 @@ use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::variants::design::PRESENT;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use crate::route::{NamedBug, Violation};
 use crate::traces;
@@ -119,7 +119,7 @@ fn with_withdrawn_mutant(configuration: &str, header: &Header) -> String {
             && !configuration.contains('+')
             && !configuration.contains(&bug.key())
     };
-    let rule = history().bugs.iter().find(is_lost).map(|bug| format!(":rule.{}={PRESENT}", bug.key()));
+    let rule = release_table().bugs.iter().find(is_lost).map(|bug| format!(":rule.{}={PRESENT}", bug.key()));
     configuration.to_owned() + &rule.unwrap_or_default()
 }
 

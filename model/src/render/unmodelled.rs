@@ -8,7 +8,7 @@ use fencepost_core::registry::Registry;
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::bugs::Known;
 use crate::render::text::{paragraph, wrapped};
@@ -52,8 +52,8 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
         return None;
     }
     let (id, mut out) = (normalized(name).to_uppercase(), String::new());
-    let features = history().features.iter().map(|one| (&one.id, &one.title, vec![one.since]));
-    let changes = features.chain(history().changes.iter().map(|one| (&one.id, &one.title, one.first_releases())));
+    let features = release_table().features.iter().map(|one| (&one.id, &one.title, vec![one.since]));
+    let changes = features.chain(release_table().changes.iter().map(|one| (&one.id, &one.title, one.first_releases())));
     for (_, title, since) in changes.filter(|(own, ..)| cites(own, &id)) {
         out += &paragraph(&format!("It came with Kafka {}: {title}.", KafkaRelease::listing(since)));
     }

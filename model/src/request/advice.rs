@@ -9,7 +9,7 @@ use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{GENERAL, Registry, UnknownName, variant_of_release};
 use fencepost_fixtures::corpus;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use fencepost_fixtures::yaml;
 use indexmap::{IndexMap, IndexSet};
 use serde::de::IgnoredAny;
@@ -94,7 +94,7 @@ pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         ));
     }
     if has_kafka && matches!(word.split('/').next(), Some("stories" | "story")) {
-        let stories: IndexSet<_> = history().bugs.iter().flat_map(stories_of).collect();
+        let stories: IndexSet<_> = release_table().bugs.iter().flat_map(stories_of).collect();
         let list: String =
             stories.iter().map(|(name, title)| format!("\n  {name:30}  {title}")).collect::<Vec<_>>().concat();
         return Some(format!(

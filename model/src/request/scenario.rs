@@ -17,7 +17,7 @@ use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::PlainRun;
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
-use crate::story::{Story, Told};
+use crate::story::{Story, StoryResult};
 use crate::terminal::warn;
 
 pub(crate) struct Scenario {
@@ -100,7 +100,7 @@ impl Scenario {
     ) -> Result<Self, CliError> {
         let (instance, properties) = (&check.config.instance, check.config.instance.properties());
         let wanted = violates.map(|name| instance.find_property(name)).transpose()?;
-        let Told { played, impossible, limit, stall, warnings } = story.tell(instance.as_ref(), &search.limits);
+        let StoryResult { played, impossible, limit, stall, warnings } = story.tell(instance.as_ref(), &search.limits);
         for warning in warnings.into_iter().chain(stall) {
             warn(&warning);
         }

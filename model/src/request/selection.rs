@@ -13,7 +13,7 @@ use fencepost_core::engine::survey::{Request, SearchResult};
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::{ModelInstance, Registry, UnknownName};
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use fencepost_fixtures::{Document, corpus};
 
 use super::limits::{LimitArgs, Watchdog};
@@ -228,7 +228,7 @@ pub(crate) fn stored(
 fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
     let registered = |id: &&str| registry.protocols.iter().any(|entry| id.split('/').next() == Some(entry.name));
     let findings = Finding::all().filter(|finding| registered(&finding.protocol)).map(|finding| finding.name);
-    let bugs = history().bugs.iter().filter(|bug| registered(&bug.protocol.as_str()));
+    let bugs = release_table().bugs.iter().filter(|bug| registered(&bug.protocol.as_str()));
     let ids = bugs.flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
     let designs = Proposal::names()
         .filter(|(_, ours)| Proposal::named(ours).is_some_and(|(_, one)| registered(&one.configuration.as_str())));

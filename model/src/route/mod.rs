@@ -34,7 +34,7 @@ pub(crate) use self::named::{BugRun, NamedBug, Violation};
 pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
 pub(crate) use self::proposal::Proposal;
 use crate::bugs::Known;
-use crate::cause::{Diagnosis, Mistake, Told};
+use crate::cause::{Diagnosis, Mistake, ViolatingPath};
 
 /// The bugs that a name selects. A program without Kafka's protocols knows none.
 pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<Known> {
@@ -66,8 +66,9 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
 
 /// Explains a violation, for every command and page. On a bug's own steps, its description is about the first step that
 /// differs with its fix, so that step is called the bug.
-pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Mistake {
-    let (mistake, Told { instance, path, property, .. }) = (Mistake::of(registry, told, diagnosis), told);
+pub(crate) fn mistake_in(registry: &Registry, violating: ViolatingPath<'_>, diagnosis: Option<&Diagnosis>) -> Mistake {
+    let (mistake, ViolatingPath { instance, path, property, .. }) =
+        (Mistake::of(registry, violating, diagnosis), violating);
     let has_no_spare_step = || {
         instance.find_property(property).is_ok_and(|index| {
             instance.replayed(&instance.shortened(&instance.script(path), index)).steps() >= path.steps()
@@ -86,7 +87,7 @@ pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<
         }
         if is_run_of(&bug, bug.shown()) {
             let mistake = mistake.established();
-            return if bug.past().is_some() { at_first_decision(mistake, told.timeline) } else { mistake };
+            return if bug.past().is_some() { at_first_decision(mistake, violating.timeline) } else { mistake };
         }
     }
     mistake

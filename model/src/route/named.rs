@@ -11,7 +11,7 @@ use fencepost_core::engine::runs::Shortest;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{ModelInstance, Registry, variant_of_release};
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use super::designs;
 use crate::bugs::{Known, counterexample};
@@ -113,7 +113,7 @@ impl NamedBug {
 /// The bug of Kafka's history that is this cause. One that Kafka has not fixed is a known limit with the same fix.
 pub(super) fn past_bug_of(cause: &Cause) -> Option<&'static Bug> {
     let has_its_fix = |bug: &Bug| cause.repair().is_some_and(|repair| Repair::of_bug(bug) == Some(repair));
-    cause.kafka_bug().or_else(|| history().bugs.iter().find(|bug| bug.fixed.is_empty() && has_its_fix(bug)))
+    cause.kafka_bug().or_else(|| release_table().bugs.iter().find(|bug| bug.fixed.is_empty() && has_its_fix(bug)))
 }
 
 fn example(bug: &'static Bug) -> Option<BugRun> {
@@ -165,7 +165,7 @@ mod tests {
     fn the_shortest_run_of_a_fixed_bug_has_that_bug_as_its_cause() {
         let registry = Registry::shipped();
         let diagnoser = Diagnoser::quick(&registry);
-        let fixed = history().bugs.iter().filter(|bug| !bug.fixed.is_empty());
+        let fixed = release_table().bugs.iter().filter(|bug| !bug.fixed.is_empty());
         for bug in fixed.map(Known::Fixed).filter_map(NamedBug::of) {
             let Violation { instance, path, property } =
                 bug.shortest.open(&registry, &Limits::default()).expect("a run");

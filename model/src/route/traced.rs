@@ -6,7 +6,7 @@
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use super::{NamedBug, Violation, designs, in_release};
 use crate::bugs::{is_modelled, lines};
@@ -17,7 +17,7 @@ impl NamedBug {
     /// release's design has it.
     pub(crate) fn release(&self) -> Option<KafkaRelease> {
         let bug = self.past()?;
-        let changes = history().bugs.iter().filter(|other| other.protocol == bug.protocol);
+        let changes = release_table().bugs.iter().filter(|other| other.protocol == bug.protocol);
         let changes = changes.flat_map(|other| other.fixed.iter().copied().chain([other.since]));
         changes.chain(lines()).filter(|release| bug.is_played_in(*release)).max()
     }

@@ -6,13 +6,13 @@ use std::sync::LazyLock;
 
 use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::demos::runs;
 
 /// Every release at which some bug starts or ends, or on which a demo has run.
 static DISTINCT: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
-    let history = history();
+    let history = release_table();
     let findings = Finding::all().flat_map(|finding| {
         let since = finding.since.and_then(KafkaRelease::named);
         runs(finding.name).map(|(ran, _)| ran).chain(since).chain(finding.fixed_in())

@@ -15,7 +15,7 @@ use super::{Story, Timing};
 const UNDECIDED: &str = "The story was not told to its end, so this says nothing about Kafka.";
 
 /// The result of a story's search.
-pub(crate) struct Told {
+pub(crate) struct StoryResult {
     pub(crate) played: Played,
     /// The step that cannot happen in any run. `None` if a limit may be the reason.
     pub(crate) impossible: Option<Impossible>,
@@ -39,7 +39,7 @@ pub(crate) struct Impossible {
 }
 
 impl Story {
-    pub(crate) fn tell(&self, instance: &dyn ModelInstance, limits: &Limits) -> Told {
+    pub(crate) fn tell(&self, instance: &dyn ModelInstance, limits: &Limits) -> StoryResult {
         let (Play { played, used_holds, .. }, waits) = self.search(instance, limits);
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));
@@ -59,7 +59,7 @@ impl Story {
                 None => {}
             }
         }
-        Told { played, impossible, limit, stall, warnings }
+        StoryResult { played, impossible, limit, stall, warnings }
     }
 
     fn step_named(&self, index: usize) -> String {

@@ -35,12 +35,12 @@ use serde::Deserialize;
 
 use self::bounds::Needs;
 pub(crate) use self::coverage::LeftOut;
-pub(crate) use self::ending::{Impossible, Told};
+pub(crate) use self::ending::{Impossible, StoryResult};
 pub(crate) use self::shipped::{shipped, stories_of};
 use self::syntax::Step;
 pub(crate) use self::syntax::Written;
 pub(crate) use self::vocabulary::{Vocabulary, vocabularies};
-use crate::cause::{Diagnoser, Retelling};
+use crate::cause::{Diagnoser, StorySearch};
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Deserialize, strum::Display, clap::ValueEnum)]
 #[serde(rename_all = "lowercase")]
@@ -231,7 +231,7 @@ impl Story {
     }
 }
 
-impl Retelling for Story {
+impl StorySearch for Story {
     fn violation(&self, diagnoser: &Diagnoser<'_>, design: &Question, property: usize) -> Option<(Question, Script)> {
         let question = self.in_bounds(design);
         let instance = diagnoser.registry.configure(&question).ok()?.instance;

@@ -17,7 +17,7 @@ fn result(configuration: &str, steps: &str, timing: Timing) -> (Vec<&'static str
     let (story, _) = story(configuration, steps).expect("a valid story");
     let (story, ResolvedConfig { instance, .. }) =
         story.with_timing(timing, &Registry::shipped()).expect("valid bounds");
-    let Told { played, impossible, limit, .. } = story.tell(instance.as_ref(), &Limits::default());
+    let StoryResult { played, impossible, limit, .. } = story.tell(instance.as_ref(), &Limits::default());
     let names = played.violations.keys().map(|index| instance.property_name(instance.properties()[*index].id));
     (names.collect(), impossible.or(limit).map(|one| one.text))
 }

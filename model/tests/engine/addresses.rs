@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
 use fencepost_core::findings::Finding;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::answers::with_files;
 use crate::program::Folder;
@@ -63,7 +63,7 @@ fn every_name_of_a_bug_is_an_address_and_comes_first_in_the_search() {
     let server = Server::start(&Folder::new(), "");
     let index = server.get("");
     let findings = Finding::all().flat_map(|finding| finding.other_names().chain([finding.name]));
-    let past = history().bugs.iter().flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
+    let past = release_table().bugs.iter().flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
     for name in findings.chain(past) {
         let link = server.target(&name.to_uppercase().replace('-', "_"));
         assert_eq!(first_row(&index, name), Some(&*link), "{name}");

@@ -4,7 +4,7 @@ use std::fs;
 
 use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::bug_names::normalized;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -119,7 +119,8 @@ fn a_fix_whose_patch_is_withdrawn_comes_with_a_warning() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn every_bug_exports_its_two_traces_or_says_why_not() {
-    let names = history().bugs.iter().map(|bug| bug.id.as_str()).chain(Finding::all().map(|finding| finding.name));
+    let names =
+        release_table().bugs.iter().map(|bug| bug.id.as_str()).chain(Finding::all().map(|finding| finding.name));
     for name in names.map(normalized) {
         let (folder, export) = (Folder::new(), format!("export {name} --directory t"));
         let (code, text) = folder.run(&export);

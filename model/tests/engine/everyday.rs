@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use serde_json::{Value, json};
 
 use crate::program::Folder;
 
 /// Each release at which a model can change.
 fn releases() -> BTreeSet<KafkaRelease> {
-    let of_bugs = history().bugs.iter().flat_map(|bug| bug.fixed.iter().copied().chain([bug.since]));
-    let of_changes = history().changes.iter().flat_map(|change| change.first_releases().into_iter());
+    let of_bugs = release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().copied().chain([bug.since]));
+    let of_changes = release_table().changes.iter().flat_map(|change| change.first_releases().into_iter());
     KafkaRelease::lines().chain(of_bugs).chain(of_changes).collect()
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use serde_json::Value;
 
 use crate::findings::{folder, statuses};
@@ -22,7 +22,8 @@ fn names(list: &Value) -> impl Iterator<Item = &str> {
 #[test]
 fn a_report_has_exactly_the_bugs_of_its_release() {
     let folder = Folder::new();
-    let releases: BTreeSet<_> = history().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).collect();
+    let releases: BTreeSet<_> =
+        release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).collect();
     for release in releases {
         let command = format!("findings --release {release} --set eligible.leader.replicas.version=1 --json r.json");
         let (text, report) = (expect(&folder, &command, 0, &[]), &folder.report()["releases"][0]);
@@ -48,7 +49,7 @@ fn fixes_and_changes_have_their_backports() {
         let has = |name| release(name).bugs().any(|bug| bug.id == id);
         assert!(with.split(' ').all(has) && !without.split(' ').any(has), "{id}");
     }
-    let change = history().changes.iter().find(|change| change.id == "KAFKA-18723").expect("a change");
+    let change = release_table().changes.iter().find(|change| change.id == "KAFKA-18723").expect("a change");
     let found = ["3.9.0", "3.9.1", "4.0.0", "4.0.1", "4.1.0"].map(|name| change.is_in(release(name)));
     assert_eq!(found, [false, true, false, true, true]);
 }
@@ -182,7 +183,7 @@ fn a_limit_keeps_its_released_name() {
 #[test]
 fn findings_knows_the_ids_that_show_knows() {
     let folder = Folder::new();
-    for id in history().changes.iter().map(|change| change.id.as_str()).chain(["KAFKA-16147", "KIP-392"]) {
+    for id in release_table().changes.iter().map(|change| change.id.as_str()).chain(["KAFKA-16147", "KIP-392"]) {
         let shown = expect(&folder, &format!("show '{id}'"), 0, &[]);
         assert!(expect(&folder, &format!("findings '{id}'"), 0, &[]).contains(&shown), "{id}");
     }

@@ -9,7 +9,7 @@ use fencepost_core::registry::release::fixes;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Family, Fix};
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -19,7 +19,7 @@ fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Fix]))
     for model in Shipped::all() {
         let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: fixes() };
         let releases =
-            history().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).map(ToString::to_string);
+            release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).map(ToString::to_string);
         let mut names: Vec<_> = releases.chain(family.variants.iter().map(|variant| variant.name.to_owned())).collect();
         names.sort();
         names.dedup();
@@ -109,7 +109,7 @@ fn a_fix_keeps_the_bounds_and_the_full_name_keeps_the_fix() {
             [config.bounds, config.rules].map(|keys| keys.into_iter().map(|key| key.value).collect::<Vec<_>>());
         (config.instance.name().to_owned(), values)
     };
-    for bug in &history().bugs {
+    for bug in &release_table().bugs {
         let Some([bounds, _]) = &bug.shown_by else { continue };
         let mutant = bug.mutant.as_ref().map(|mutant| format!("+{mutant}")).unwrap_or_default();
         for (mutant, state) in [(mutant.as_str(), "applied"), ("", "undone")] {

@@ -8,7 +8,7 @@ use std::process::Stdio;
 
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::Registry;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::answers::words;
 use crate::program::Folder;
@@ -27,7 +27,7 @@ const SAMPLE: [&str; 7] = [
 
 /// The names of all findings, past bugs and known limits that a model shows.
 fn all_names() -> BTreeSet<String> {
-    let past = history().bugs.iter().filter(|bug| bug.shown_by.is_some() || !bug.example.is_empty());
+    let past = release_table().bugs.iter().filter(|bug| bug.shown_by.is_some() || !bug.example.is_empty());
     let mut names: BTreeSet<_> = past.map(|bug| bug.id.clone()).collect();
     names.extend(FINDINGS.iter().map(|finding| finding.name.to_owned()));
     for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/data/hunt/paths")).expect("a folder") {

@@ -1,7 +1,7 @@
 //! From a bug's name to its comparison, its steps and its page. `.ci/checks/route.py` follows every name on to a replay.
 
 use fencepost_fixtures::variants::bug_names::{cites, resolve};
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -22,7 +22,7 @@ fn a_name_selects_its_bugs_in_any_spelling() {
 
 #[test]
 fn every_historic_bug_says_what_goes_wrong() {
-    for bug in &history().bugs {
+    for bug in &release_table().bugs {
         assert!(bug.mistake.is_some(), "{} has no `mistake`", bug.id);
     }
 }

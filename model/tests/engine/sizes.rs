@@ -9,7 +9,7 @@ use fencepost_core::engine::limits::{Limits, Progress, StopReason};
 use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::config::Question;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use fencepost_model::testing::check::Options;
 use fencepost_model::testing::check::Watcher;
 use fencepost_model::testing::check::{Item, execute};
@@ -73,7 +73,7 @@ fn no_bound_on_a_kip_panics() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn no_bound_on_any_bug_panics() {
-    let bugs: Vec<_> = history().bugs.iter().map(|bug| bug.id.replace(' ', "-")).collect();
+    let bugs: Vec<_> = release_table().bugs.iter().map(|bug| bug.id.replace(' ', "-")).collect();
     assert_no_panic(&KIPS.map(str::to_owned), 8..68, 30_000);
     assert_no_panic(&bugs, 0..120, 30_000);
 }

@@ -2,7 +2,7 @@
 //! and `Fetcher`).
 
 use super::fetching::{Fetching, OnFetchReply, consume, on_fetch_reply};
-use super::history::{History, divergence};
+use super::history::{ConsumedEpochs, divergence};
 use super::message::{Answer, EpochQuestion, Fetch, Fetched, FoundOffset, OffsetQuestion, Question, ReadError, Reply};
 use super::mutant::Mutant;
 use super::names::{BrokerId, Correlation, LeaderEpoch, Offset};
@@ -248,7 +248,7 @@ impl Client {
             OnValidationReply::Reset(strategy) => {
                 // Clear the history of consumed epochs, because the response does not say which of them the leader
                 // still has.
-                partition.history = History::default();
+                partition.history = ConsumedEpochs::default();
                 self.give_up_position(strategy);
             }
             OnValidationReply::Throw(divergent) => {

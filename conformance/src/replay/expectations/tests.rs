@@ -5,7 +5,7 @@ use std::path::Path;
 use fencepost_fixtures::Protocol;
 
 use super::{Checked, Expectations};
-use crate::protocols::playable::Difference;
+use crate::protocols::replayable::Difference;
 use crate::replay::cause::Mismatch;
 use crate::replay::result::{Source, TraceResult};
 use crate::replay::verdict::{Failure, Verdict};

@@ -6,13 +6,13 @@ use std::fmt::Display;
 
 use fencepost_fixtures::trace::Step;
 
-use crate::protocols::playable::{Difference, Playable};
+use crate::protocols::replayable::{Difference, Replayable};
 use crate::replay::cause::{Mismatch, changes};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Answered, Feature, Reply};
 
 /// Adds the differences in a step's output, and returns the kind of the first one.
-pub(super) fn compare_wire<V: Playable>(
+pub(super) fn compare_wire<V: Replayable>(
     step: &Step<V>,
     reply: &Reply<V>,
     has: &BTreeSet<Feature>,
@@ -54,7 +54,7 @@ pub(super) fn compare_wire<V: Playable>(
 }
 
 /// The response, if there is one, or the error's name.
-pub(super) fn result_of<V: Playable>(answered: Answered<V>) -> Result<Option<V::Answer>, String> {
+pub(super) fn result_of<V: Replayable>(answered: Answered<V>) -> Result<Option<V::Answer>, String> {
     match answered {
         Answered::Answer(answer) => Ok(Some(answer)),
         Answered::Error(error) => Err(error),
@@ -91,7 +91,7 @@ pub(super) fn error_phrase(error: impl Display) -> String {
 }
 
 /// Formats the response or error that a step expects.
-pub(crate) fn expected_phrase<V: Playable>(step: &Step<V>) -> String {
+pub(crate) fn expected_phrase<V: Replayable>(step: &Step<V>) -> String {
     match (&step.answer, step.error) {
         (Some(answer), _) => V::answer_phrase(answer),
         (None, Some(error)) => error_phrase(error),
@@ -99,7 +99,7 @@ pub(crate) fn expected_phrase<V: Playable>(step: &Step<V>) -> String {
     }
 }
 
-pub(super) fn answered_phrase<V: Playable>(answered: &Answered<V>) -> String {
+pub(super) fn answered_phrase<V: Replayable>(answered: &Answered<V>) -> String {
     match answered {
         Answered::Nothing => "no answer".to_owned(),
         Answered::Answer(answer) => V::answer_phrase(answer),

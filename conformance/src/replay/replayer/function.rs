@@ -3,12 +3,12 @@
 use fencepost_fixtures::trace::Function;
 
 use super::{End, Failure, Run, lacks, skipped, take_exception};
-use crate::protocols::playable::{Difference, Playable};
+use crate::protocols::replayable::{Difference, Replayable};
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::reason::Part;
 use crate::targets::{Decision, Kind, Place, Question};
 
-impl<V: Playable> Run<'_, V> {
+impl<V: Replayable> Run<'_, V> {
     pub(super) fn function(&mut self, function: &Function<V>) -> Result<(), End> {
         if !self.has(Kind::Function) {
             return Err(End::other("the target has no functions to call"));

@@ -7,12 +7,12 @@ use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
 
 use super::comparing::{answered_phrase, compare_named, error_phrase, result_of};
 use super::{End, Run};
-use crate::protocols::playable::{Difference, Playable};
+use crate::protocols::replayable::{Difference, Replayable};
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Action, Answered, Place};
 
-impl<V: Playable> Run<'_, V> {
+impl<V: Replayable> Run<'_, V> {
     /// Sends the step's refusals, then checks that the state is unchanged. Returns false if all of them were skipped.
     pub(super) fn refusals(
         &mut self,

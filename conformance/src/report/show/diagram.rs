@@ -6,13 +6,13 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
 
-use crate::protocols::playable::{MessageUse, Playable};
+use crate::protocols::replayable::{MessageUse, Replayable};
 use crate::replay::relay::Relay;
 use crate::replay::replayer::expected_phrase;
 
 /// Renders a trace as a sequence diagram. A function trace is a single note.
 #[must_use]
-pub(crate) fn mermaid<V: Playable>(trace: &Trace<V>) -> String {
+pub(crate) fn mermaid<V: Replayable>(trace: &Trace<V>) -> String {
     let mut diagram = Diagram::default();
     // Writing to a string does not fail.
     let _ = match &trace.body {
@@ -52,7 +52,7 @@ impl Diagram {
         })
     }
 
-    fn place<V: Playable>(&mut self, at: Option<&BrokerName>) -> usize {
+    fn place<V: Replayable>(&mut self, at: Option<&BrokerName>) -> usize {
         self.lane(at.map_or_else(|| Lane::Implicit(V::place().to_owned()), |at| Lane::Named(at.to_string())))
     }
 
@@ -64,7 +64,7 @@ impl Diagram {
         writeln!(self.body, "  p{from}{arrow}p{to}: {}", label(text))
     }
 
-    fn behaviour<V: Playable>(&mut self, behaviour: &Behaviour<V>, decisive: Option<usize>) -> fmt::Result {
+    fn behaviour<V: Replayable>(&mut self, behaviour: &Behaviour<V>, decisive: Option<usize>) -> fmt::Result {
         let mut places: Vec<_> = behaviour.steps.iter().map(|step| step.at.as_ref()).collect();
         places.sort();
         let last = places.into_iter().map(|at| self.place::<V>(at)).max().unwrap_or_else(|| self.place::<V>(None));
@@ -86,7 +86,7 @@ impl Diagram {
         Ok(())
     }
 
-    fn step<V: Playable>(&mut self, step: &Step<V>, number: usize, lane: usize, relay: &Relay<V>) -> fmt::Result {
+    fn step<V: Replayable>(&mut self, step: &Step<V>, number: usize, lane: usize, relay: &Relay<V>) -> fmt::Result {
         let doing = format!("{number}. {}", V::operation_phrase(&step.operation));
         let arrives = matches!(V::message_use(&step.operation), Some(MessageUse::Arrives(_)));
         let delivery =

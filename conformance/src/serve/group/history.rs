@@ -11,7 +11,7 @@ use crate::serve::coordinator::{Call, Reply};
 const EVENTS_LIMIT: usize = 500;
 
 #[derive(Default)]
-pub(super) struct History {
+pub(super) struct EventLog {
     /// The number of the scenario's current step; 0 is the start.
     pub(super) step: usize,
     /// Each event, with its partitions if it concerns only some.
@@ -20,7 +20,7 @@ pub(super) struct History {
     latest: BTreeMap<&'static str, (String, String)>,
 }
 
-impl History {
+impl EventLog {
     pub(super) fn add(&mut self, about: impl IntoIterator<Item = Partition>, doing: &str, answered: String) {
         if self.events.len() == EVENTS_LIMIT {
             self.events.pop_front();

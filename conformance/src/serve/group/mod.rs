@@ -38,7 +38,7 @@ use super::server::Server;
 use super::verdict::Judgement;
 use super::{Options, Served, listen};
 use crate::protocols::panics::contain;
-use crate::protocols::playable::Difference;
+use crate::protocols::replayable::Difference;
 use crate::replay::cause::Mismatch;
 use crate::replay::reason::Reason;
 use crate::replay::result::{Source, TraceResult};

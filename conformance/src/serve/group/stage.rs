@@ -9,7 +9,7 @@ use fencepost_reference::coordinator::{ErrorCode, MemberId};
 
 use super::Plan;
 use super::application::Application;
-use super::history::{History, list};
+use super::history::{EventLog, list};
 use super::ledger::Ledger;
 use super::rules::{End, Harm, Violation};
 use super::steps::Progress;
@@ -36,7 +36,7 @@ pub(super) struct Stage {
     pub(super) application: Option<Application>,
     pub(super) traps: Traps,
     pub(super) progress: Progress,
-    pub(super) history: History,
+    pub(super) history: EventLog,
     pub(super) end: Option<End>,
     /// The first violation of each kind that has not ended the play, with the events until then.
     pub(super) violations: Vec<(Violation, Vec<PastStep>)>,
@@ -87,7 +87,7 @@ impl Stage {
             application: None,
             traps: Traps::default(),
             progress: Progress::new(scenario, options),
-            history: History::default(),
+            history: EventLog::default(),
             end: None,
             violations: Vec::new(),
             reported: Partitions::new(),

@@ -38,7 +38,7 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub(crate) enum TransactionState {
     Open,
     Committed,
     Aborted,
@@ -54,7 +54,7 @@ pub(crate) struct Past {
 #[derive(Debug, Clone)]
 pub(crate) struct Transaction {
     pub(crate) producer: i64,
-    pub(crate) outcome: Outcome,
+    pub(crate) outcome: TransactionState,
     pub(crate) marker: Option<i64>,
     /// The base offsets of the transaction's data batches.
     pub(crate) batches: Vec<i64>,
@@ -122,7 +122,7 @@ impl Walk {
                 let first = self.log.append_in((producer, epoch), &given);
                 let id = *self.open.entry(producer).or_insert(self.transactions.len());
                 if id == self.transactions.len() {
-                    let outcome = Outcome::Open;
+                    let outcome = TransactionState::Open;
                     self.transactions.push(Transaction { producer, outcome, marker: None, batches: Vec::new() });
                 }
                 self.transactions[id].batches.push(first);
@@ -140,7 +140,7 @@ impl Walk {
             *epoch += 1;
         }
         let marker = self.log.end((producer, *epoch), commit);
-        let outcome = if commit { Outcome::Committed } else { Outcome::Aborted };
+        let outcome = if commit { TransactionState::Committed } else { TransactionState::Aborted };
         match self.open.remove(&producer) {
             Some(id) => {
                 self.transactions[id].outcome = outcome;
@@ -152,8 +152,8 @@ impl Walk {
         }
     }
 
-    pub(crate) fn outcome(&self, past: &Past) -> Outcome {
-        past.transaction.map_or(Outcome::Committed, |id| self.transactions[id].outcome)
+    pub(crate) fn outcome(&self, past: &Past) -> TransactionState {
+        past.transaction.map_or(TransactionState::Committed, |id| self.transactions[id].outcome)
     }
 
     pub(crate) fn newest(&self, key: u8, below: i64) -> Option<(i64, &Past)> {
@@ -161,7 +161,7 @@ impl Walk {
             .range(..below)
             .rev()
             .map(|(offset, past)| (*offset, past))
-            .find(|(_, past)| past.key == key && self.outcome(past) == Outcome::Committed)
+            .find(|(_, past)| past.key == key && self.outcome(past) == TransactionState::Committed)
     }
 
     pub(crate) fn clean(&mut self, stop_at: Option<usize>) -> Result<(), String> {

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::history::{Outcome, Walk};
+use super::history::{TransactionState, Walk};
 use super::log::Seen;
 
 impl Walk {
@@ -18,7 +18,7 @@ impl Walk {
                 return Err(format!("S1: the newest value of {key}, at {newest}, is gone"));
             }
             let older = self.records.range(..newest).find(|(offset, past)| {
-                past.key == key && self.outcome(past) == Outcome::Committed && there.contains(offset)
+                past.key == key && self.outcome(past) == TransactionState::Committed && there.contains(offset)
             });
             if let Some((older, _)) = older {
                 return Err(format!("S2: {key} is deleted at {newest}, and {older} is there without it"));
@@ -66,7 +66,7 @@ impl Walk {
             for (offset, told) in batch.records.iter().filter(|(offset, _)| !there.contains(offset)) {
                 let waits = match self.records.get(offset) {
                     Some(past) => {
-                        self.outcome(past) == Outcome::Committed
+                        self.outcome(past) == TransactionState::Committed
                             && !past.is_value
                             && self.newest(past.key, self.log.bound().0).is_some_and(|(newest, _)| newest == *offset)
                     }
@@ -97,7 +97,7 @@ impl Walk {
     pub(crate) fn s9_s11_index(&self, after: &[Seen]) -> Result<(), String> {
         let there = offsets(after);
         let entries: BTreeSet<_> = self.log.aborted().iter().map(|entry| entry.last_offset.0).collect();
-        for transaction in self.transactions.iter().filter(|txn| txn.outcome == Outcome::Aborted) {
+        for transaction in self.transactions.iter().filter(|txn| txn.outcome == TransactionState::Aborted) {
             let Some(marker) = transaction.marker else { continue };
             let has_data =
                 after.iter().any(|batch| transaction.batches.contains(&batch.first) && !batch.records.is_empty());
@@ -115,7 +115,7 @@ impl Walk {
         let mut clean = BTreeMap::new();
         for offset in offsets(after).into_iter().filter(|offset| *offset < self.log.first_dirty.0) {
             let Some(past) = self.records.get(&offset) else { continue };
-            if self.outcome(past) != Outcome::Committed {
+            if self.outcome(past) != TransactionState::Committed {
                 continue;
             }
             if let Some(other) = clean.insert(past.key, offset) {
@@ -151,7 +151,7 @@ impl Walk {
         let left = self
             .records
             .range(..read)
-            .find(|(offset, past)| self.outcome(past) == Outcome::Aborted && there.contains(offset));
+            .find(|(offset, past)| self.outcome(past) == TransactionState::Aborted && there.contains(offset));
         left.map_or(Ok(()), |(offset, _)| Err(format!("L3: the aborted record at {offset} is there")))
     }
 }

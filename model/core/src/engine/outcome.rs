@@ -29,7 +29,7 @@ pub enum Service {
 
 /// What a state means for users.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Outcome {
+pub struct Impact {
     /// The acknowledged records that are lost, one bit each. A model may use one bit for all of them.
     pub(crate) lost: u8,
     /// The acknowledged records, whether lost or not.
@@ -40,7 +40,7 @@ pub struct Outcome {
     pub(crate) is_undefined: bool,
 }
 
-impl Outcome {
+impl Impact {
     /// The outcome in a model that does not tell its records apart.
     pub(crate) fn losing(has_lost: bool) -> Self {
         Self { lost: has_lost.into(), acknowledged: 1, ..Self::default() }

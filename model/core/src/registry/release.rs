@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Family, Fix, PRESENT};
 pub use fencepost_fixtures::variants::design::{FIXED, closest};
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::{Bug, release_table};
 
 use super::GENERAL;
 use super::config::Question;
@@ -125,7 +125,7 @@ impl Returned {
     /// `bounds` have the question's values. A bound that is off by default only leaves the feature out of the model.
     pub(super) fn in_question(question: &Question, bounds: &[About]) -> Option<Self> {
         let value_of = |name: &str| bounds.iter().find(|key| key.name == name).map(|key| text(&key.value));
-        history().bugs.iter().find_map(|bug| {
+        release_table().bugs.iter().find_map(|bug| {
             let [switch, terms] = bug.returns_without.as_ref()?;
             let key = bounds.iter().find(|key| key.name == *switch && key.value == false)?;
             let is_given = question.bounds.iter().any(|(name, _)| key.is_named(name));

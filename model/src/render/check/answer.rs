@@ -5,7 +5,7 @@ use fencepost_fixtures::program::printable;
 use super::details::{self, headline};
 use crate::cause::{Diagnosis, Length};
 use crate::check::outcome::Run;
-use crate::check::story::Telling;
+use crate::check::story::StoryReport;
 use crate::check::verdict::{self, Verdict};
 use crate::render::steps::counted;
 use crate::render::text::first_of;
@@ -52,7 +52,7 @@ impl<'a> Answer<'a> {
     /// What to run next, each after its label.
     pub(super) fn commands(&self) -> Vec<(&'static str, String)> {
         let run = self.run;
-        let variations = run.telling.iter().flat_map(|telling| &telling.variations);
+        let variations = run.story_report.iter().flat_map(|story_report| &story_report.variations);
         let variations = variations.filter_map(|one| Some(("Show it:", one.command.clone()?)));
         let of_file = run.own().map(|own| own.arguments.as_str()).filter(|arguments| !arguments.is_empty());
         let worst = run
@@ -64,7 +64,7 @@ impl<'a> Answer<'a> {
 
     /// True if a step of the story unexpectedly cannot happen. A violation may then only follow from the missing steps.
     pub(super) fn is_stuck(&self) -> bool {
-        self.run.telling.as_ref().is_some_and(|telling| telling.is_stuck)
+        self.run.story_report.as_ref().is_some_and(|story_report| story_report.is_stuck)
     }
 
     /// The worst of a failure, in one line.
@@ -126,7 +126,9 @@ impl<'a> Answer<'a> {
     /// The sizes and the faults of a finished run, and what it did not have. A story's steps say both.
     pub(super) fn coverage(&self) -> [String; 2] {
         let run = self.run;
-        let Some(rest) = run.unviolated.as_ref().filter(|_| run.telling.is_none()) else { return Default::default() };
+        let Some(rest) = run.unviolated.as_ref().filter(|_| run.story_report.is_none()) else {
+            return Default::default();
+        };
         let tried = run.job.config.as_ref().zip(rest.observed.as_ref()).map(|(config, seen)| tried(config, seen));
         let mut absent =
             first_of(&rest.observed.as_ref().map_or_else(|| rest.impossible.clone(), not_tried), 3, "other faults");
@@ -141,7 +143,7 @@ impl<'a> Answer<'a> {
     /// What qualifies the result.
     pub(super) fn caveats(&self) -> Vec<(Caveat, String)> {
         let run = self.run;
-        let (mut all, measured) = (Vec::new(), run.telling.as_ref().and_then(Telling::without_conditions));
+        let (mut all, measured) = (Vec::new(), run.story_report.as_ref().and_then(StoryReport::without_conditions));
         if let Some(rest) = &run.unviolated {
             all.extend(
                 rest.sampled.then(|| (Caveat::Sampled, "not violated on random walks, which prove nothing".into())),
@@ -154,7 +156,8 @@ impl<'a> Answer<'a> {
         }
         all.extend(run.judged.warnings.iter().map(|warning| (Caveat::Warning, warning.clone())));
         let assumed = run.job.config.iter().flat_map(|config| config.notes.clone());
-        let notes = assumed.chain(run.telling.as_ref().and_then(Telling::unknown_bugs)).chain(details::remarks(run));
+        let notes =
+            assumed.chain(run.story_report.as_ref().and_then(StoryReport::unknown_bugs)).chain(details::remarks(run));
         all.extend(notes.map(|note| (if Some(&note) == measured { Caveat::Unchecked } else { Caveat::Note }, note)));
         all
     }

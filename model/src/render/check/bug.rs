@@ -11,7 +11,7 @@ use super::comparison;
 use super::grid::{self, Totals, cell, holds, violated};
 use crate::bugs::Known;
 use crate::cause::{Length, rejected_in};
-use crate::check::outcome::{Outcome, Run};
+use crate::check::outcome::{CheckResult, Run};
 use crate::check::progress::short;
 use crate::render::bug::{run_or_read, withdrawal};
 use crate::render::scenario::quoted;
@@ -25,7 +25,7 @@ const LONGEST_CAUSE: usize = 12;
 
 /// A comparison with the runs of its columns.
 pub(super) struct Compared<'a> {
-    outcome: &'a Outcome,
+    outcome: &'a CheckResult,
     comparison: &'a Comparison,
     tables: Vec<Filled<'a>>,
 }
@@ -41,7 +41,7 @@ struct Filled<'a> {
 impl<'a> Filled<'a> {
     /// The rows are a KIP's promises, or the properties that the bug violates and those that only its fix does. The
     /// user's change adds those that it fixes or breaks.
-    fn new(table: &'a Table, bug: &NamedBug, outcome: &'a Outcome) -> Option<Self> {
+    fn new(table: &'a Table, bug: &NamedBug, outcome: &'a CheckResult) -> Option<Self> {
         let runs = table.columns.iter().filter_map(|(column, config)| Some((*column, outcome.column(config)?)));
         let mut filled = Self { table, runs: runs.collect(), rows: IndexSet::new() };
         let (before, with, change) =
@@ -107,7 +107,7 @@ impl<'a> Filled<'a> {
 }
 
 impl<'a> Compared<'a> {
-    pub(super) fn new(comparison: &'a Comparison, outcome: &'a Outcome) -> Self {
+    pub(super) fn new(comparison: &'a Comparison, outcome: &'a CheckResult) -> Self {
         let tables = comparison.tables.iter().filter_map(|table| Filled::new(table, &comparison.bugs[0].0, outcome));
         Self { outcome, comparison, tables: tables.collect() }
     }

@@ -109,8 +109,10 @@ fn table_row(answer: &Answer<'_>) -> String {
     let harm = answer.run.counterexample.as_ref().map(|one| one.harm.clone());
     let harm = harm.filter(|harm| harm.len() <= LONGEST_HARM && !answer.is_stuck());
     let [tried, absent] = answer.coverage();
-    let covered = match &answer.run.telling {
-        Some(telling) => format!("a story of {}", crate::render::steps::counted(telling.story.lines().count())),
+    let covered = match &answer.run.story_report {
+        Some(story_report) => {
+            format!("a story of {}", crate::render::steps::counted(story_report.story.lines().count()))
+        }
         None if absent.is_empty() => tried,
         None => format!("{tried}; not covered: {absent}").trim_start_matches("; ").into(),
     };

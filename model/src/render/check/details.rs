@@ -23,7 +23,7 @@ use crate::render::trace;
 pub(super) fn sampling(run: &Run) -> Option<(&'static str, String)> {
     let (summary, program) = (run.summary(), program());
     let is_cut = matches!(summary.found, Answer::Cut(cut) if cut != StopReason::Panicked) && summary.unique > 1;
-    (is_cut && summary.simulated.is_none() && run.telling.is_none()).then(|| {
+    (is_cut && summary.simulated.is_none() && run.story_report.is_none()).then(|| {
         ("To sample deeper states:", format!("{program} check {} --walks 10000 --seed 1", summary.configuration))
     })
 }
@@ -42,7 +42,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str) -> Vec<(&'
     let has_trace = |path| {
         let property = instance.properties().iter().map(|one| one.id).find(|id| *id == verdict.property);
         trace::yaml(instance, &path, &verdict.property).is_ok()
-            || run.telling.is_some() && Chosen { instance, path: &path, property, title: None }.has_trace()
+            || run.story_report.is_some() && Chosen { instance, path: &path, property, title: None }.has_trace()
     };
     if path.is_some_and(has_trace) {
         // The shell empties the file before `show` reads its input, which can have the property's name too.
@@ -113,10 +113,10 @@ pub(super) fn verdict_line(run: &Run) -> String {
             format!("all {states} reduced states (lean symbolic search)")
         }
         (_, None) if run.decider == Decider::Reduced => format!("all {states} reduced states (lean search)"),
-        (_, None) if run.telling.as_ref().is_some_and(|one| one.impossible.is_some()) => {
+        (_, None) if run.story_report.as_ref().is_some_and(|one| one.impossible.is_some()) => {
             format!("the {states} states before the story gets stuck")
         }
-        (_, None) if run.telling.is_some() => format!("all {states} states of the story"),
+        (_, None) if run.story_report.is_some() => format!("all {states} states of the story"),
         (_, None) => format!("all {states} states"),
     };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
@@ -175,6 +175,6 @@ fn variation(one: &Variation) -> Option<String> {
 
 /// The searches after a story's pass that were too large to decide anything.
 pub(super) fn undecided(run: &Run) -> String {
-    let all = run.telling.iter().flat_map(|telling| &telling.variations);
+    let all = run.story_report.iter().flat_map(|story_report| &story_report.variations);
     all.filter(|one| one.is_undecided).map(|one| paragraph(&one.text)).collect()
 }

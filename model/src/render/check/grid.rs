@@ -17,7 +17,7 @@ pub(super) fn cell(run: &Run, id: &str) -> String {
         let path = run.paths().find(|(_, own, _)| *own == id && !run.is_sampled(id) && verdict.simulated.is_none());
         return path.map_or_else(|| "FAIL".to_owned(), |(_, _, path)| format!("FAIL, {}", counted(path.steps())));
     }
-    if let Some(stop) = run.telling.as_ref().and_then(|telling| telling.impossible.as_ref()) {
+    if let Some(stop) = run.story_report.as_ref().and_then(|story_report| story_report.impossible.as_ref()) {
         return format!("stops at step {}", stop.step);
     }
     let word = match run.unviolated.as_ref().map(|rest| rest.standing(id)) {

@@ -9,14 +9,14 @@ use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
 
-use crate::check::outcome::{Outcome, Run};
+use crate::check::outcome::{CheckResult, Run};
 use crate::check::verdict::{Answer, Verdict};
 use crate::embedded::MODELS;
 use crate::render::text::{COLUMNS, wrapped};
 use crate::route::{Design, designs, kafka_bugs_named, releases_and_fix};
 
 /// Each protocol's bugs, if the check ran all their configurations.
-pub(super) fn rows(outcome: &Outcome) -> Option<String> {
+pub(super) fn rows(outcome: &CheckResult) -> Option<String> {
     let mut out = format!("  {:50}{:20}{:12}show ...\n", "bug", "releases", "fixed by");
     for (question, rows) in &designs().overview {
         let _ = writeln!(out, "{question}");
@@ -36,7 +36,7 @@ pub(super) fn rows(outcome: &Outcome) -> Option<String> {
 }
 
 /// What else the check covered, and what it left open.
-pub(super) fn rest(outcome: &Outcome) -> String {
+pub(super) fn rest(outcome: &CheckResult) -> String {
     let has_rows =
         |protocol| designs().overview.values().flatten().any(|row| Name::of(&row.evidence[0]).protocol == protocol);
     let others = MODELS

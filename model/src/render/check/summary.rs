@@ -11,7 +11,7 @@ use super::answer::{Answer, Caveat};
 use super::bug::Compared;
 use super::table::{NOTABLE_COLLISIONS, notices, places, table, totals, untested};
 use super::{comparison, details, overview, scope};
-use crate::check::outcome::{Outcome, Run};
+use crate::check::outcome::{CheckResult, Run};
 use crate::check::plan::FEW;
 use crate::check::progress::short;
 use crate::render::text::{COLUMNS, covered, paragraph, wrapped};
@@ -22,7 +22,7 @@ const LINES: usize = 40;
 
 /// The answers of a check, and where each one appears.
 pub(crate) struct Summary<'a> {
-    pub(super) outcome: &'a Outcome,
+    pub(super) outcome: &'a CheckResult,
     pub(super) answers: Vec<Answer<'a>>,
     verbose: bool,
     alternatives: bool,
@@ -36,7 +36,7 @@ pub(crate) struct Summary<'a> {
 }
 
 impl<'a> Summary<'a> {
-    pub(crate) fn new(outcome: &'a Outcome, verbose: bool, alternatives: bool) -> Self {
+    pub(crate) fn new(outcome: &'a CheckResult, verbose: bool, alternatives: bool) -> Self {
         let (runs, comparisons) = (outcome.runs(), &outcome.plan.comparisons);
         let has_room = runs.len() <= FEW && outcome.report.stale.is_empty();
         let (mut tables, mut many, mut alone) = (IndexMap::<_, Vec<_>>::new(), Vec::new(), Vec::new());
@@ -85,7 +85,7 @@ impl<'a> Summary<'a> {
 
     /// One line per verdict, and then the whole answer of each run that the user has named or that has failed.
     pub(crate) fn table(&self) -> String {
-        let Outcome { report, plan, .. } = self.outcome;
+        let CheckResult { report, plan, .. } = self.outcome;
         let (shown, others): (Vec<_>, Vec<_>) =
             self.answers.iter().partition(|one| one.run.job.is_named || !one.run.passes());
         let others: Vec<_> = others.iter().map(|one| one.run).collect();
@@ -192,7 +192,7 @@ impl<'a> Summary<'a> {
     /// After a pass: a story or a finding that the check has run, or else its first expected violation. After a failure: a
     /// story that has failed without a counterexample, because every other failure has its own commands.
     fn to_show(&self) -> Option<String> {
-        let mut stories = self.answers.iter().filter(|one| one.run.telling.is_some());
+        let mut stories = self.answers.iter().filter(|one| one.run.story_report.is_some());
         if self.answers.iter().any(|one| !one.run.passes()) {
             return stories
                 .find(|one| !one.run.passes() && one.commands().is_empty())

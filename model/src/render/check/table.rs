@@ -5,7 +5,7 @@ use std::fmt::Write;
 use anstyle::{AnsiColor, Style};
 use fencepost_core::engine::program;
 
-use crate::check::outcome::Outcome;
+use crate::check::outcome::CheckResult;
 use crate::check::progress::short;
 use crate::check::schedule::Decider;
 use crate::check::verdict::{Answer, Place, Report};
@@ -69,7 +69,7 @@ fn parts(name: &str) -> [&str; 3] {
 }
 
 /// The output stream strips the ANSI colours if necessary.
-pub(super) fn table(outcome: &Outcome) -> String {
+pub(super) fn table(outcome: &CheckResult) -> String {
     const HEADER: [&str; 10] =
         ["PROTOCOL", "VARIANT", "BOUNDS", "PROPERTY", "EXPECTED", "FOUND", "STATES", "DEPTH", "SECONDS", "MEMORY"];
     let rows: Vec<([String; 10], bool)> = outcome
@@ -151,7 +151,7 @@ fn memory(bytes: u64) -> String {
 }
 
 /// The questions that tested nothing, each with what to change.
-pub(super) fn untested(outcome: &Outcome) -> String {
+pub(super) fn untested(outcome: &CheckResult) -> String {
     let mut text = String::new();
     for problem in outcome.conclusion().problems() {
         let instance = problem.requirement.as_deref().unwrap_or_default();
@@ -163,7 +163,7 @@ pub(super) fn untested(outcome: &Outcome) -> String {
 }
 
 /// The result of the whole check, and its cost.
-pub(super) fn totals(outcome: &Outcome) -> String {
+pub(super) fn totals(outcome: &CheckResult) -> String {
     let (report, conclusion, mut text) = (&outcome.report, outcome.conclusion(), String::new());
     let all = report.verdicts.len();
     let failures = report.verdicts.iter().filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_))).count();

@@ -18,7 +18,7 @@ use fencepost_core::protocols::tiering::steps::Step;
 use fencepost_core::protocols::tiering::violations::{missing_upload, overdue_segment, settle, stuck_follower};
 use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::release_table;
 use fencepost_fixtures::variants::reference::ReferenceRules;
 use fencepost_fixtures::variants::{self, TruncationRule};
 
@@ -28,7 +28,7 @@ const FIXED_IN_TRACES: &str = "proposal-kept";
 /// The mutant that the header names, if the design has bugs of Kafka's history.
 fn first_historic(setting: &Setting) -> Option<String> {
     let is_planted = |name: &String| setting.bugs.iter().any(|mutant| mutant.to_string() == *name);
-    history().bugs.iter().filter_map(|bug| bug.mutant.clone()).find(is_planted)
+    release_table().bugs.iter().filter_map(|bug| bug.mutant.clone()).find(is_planted)
 }
 
 /// The exporter of this model.

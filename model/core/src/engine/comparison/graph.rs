@@ -1,6 +1,6 @@
 //! The state graph of one side of a comparison. It has no generic types, so the comparison is compiled only once.
 
-use crate::engine::outcome::{Outcome, Role};
+use crate::engine::outcome::{Impact, Role};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Edge {
@@ -14,7 +14,7 @@ pub(crate) struct Edge {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Node {
-    pub(crate) outcome: Outcome,
+    pub(crate) outcome: Impact,
     /// The properties that the state violates, one bit each.
     pub(crate) violated: u64,
     pub(crate) edges: Vec<Edge>,

@@ -6,7 +6,7 @@ use super::{display, verbs};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::fairness::Fairness;
-use crate::engine::outcome::{Outcome, Role, violates};
+use crate::engine::outcome::{Impact, Role, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::verbs::Verbs;
@@ -121,8 +121,8 @@ impl Protocol for Compaction {
         }
     }
 
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
-        Outcome::losing(violates(world, state, "S1"))
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(violates(world, state, "S1"))
     }
 
     fn label_names(&self) -> &'static [&'static str] {

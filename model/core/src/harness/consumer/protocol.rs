@@ -5,7 +5,7 @@ use std::fmt;
 use super::{display, verbs};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
-use crate::engine::outcome::{Outcome, Role, violates};
+use crate::engine::outcome::{Impact, Role, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::verbs::{Undone, Verbs};
@@ -105,8 +105,8 @@ impl Protocol for Consumer {
     }
 
     /// A record that the consumer skips is lost to the application.
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
-        Outcome::losing(violates(world, state, "P5-ALO"))
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(violates(world, state, "P5-ALO"))
     }
 
     fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {

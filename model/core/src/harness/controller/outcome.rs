@@ -1,6 +1,6 @@
 //! What a comparison of two rule sets needs from this model ([`crate::engine::comparison`]).
 
-use crate::engine::outcome::{Outcome, Role, Service};
+use crate::engine::outcome::{Impact, Role, Service};
 use crate::protocols::controller::cluster::Cluster;
 use crate::protocols::controller::message::Step;
 use crate::protocols::controller::metadata::Set;
@@ -18,7 +18,7 @@ impl Step {
 }
 
 impl Cluster<'_> {
-    pub(super) fn outcome(&self) -> Outcome {
+    pub(super) fn outcome(&self) -> Impact {
         let (partition, leader) = (self.quorum.image.partition, self.leader());
         let replicas = partition.map_or(Set::EMPTY, |partition| partition.replicas.set());
         // A removed broker deletes its log, and the followers truncate theirs to the leader's.
@@ -28,7 +28,7 @@ impl Cluster<'_> {
         let accepts_writes = leader.is_some_and(|(_, broker)| !broker.is_below_minimum());
         let mut leaders = self.brokers.all.iter().filter_map(|broker| broker.leader);
         let is_assigned = partition.is_none_or(|partition| !partition.is_reassigning()) && !self.has_wrong_replicas();
-        Outcome {
+        Impact {
             lost: (acknowledged - kept).0,
             acknowledged: acknowledged.0,
             services: 0,

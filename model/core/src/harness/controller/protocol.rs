@@ -8,7 +8,7 @@ use super::display;
 use super::events::{mark_brokers, mark_quorum};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
-use crate::engine::outcome::{Outcome, Role};
+use crate::engine::outcome::{Impact, Role};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::reads::{Forgetting, Hints, Reads, Scope};
 use crate::engine::scene::{Harm, Scene};
@@ -124,7 +124,7 @@ impl Protocol for Controller {
         step.role()
     }
 
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
         cluster(&world.protocol, state).outcome()
     }
 

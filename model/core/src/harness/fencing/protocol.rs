@@ -6,7 +6,7 @@ use super::{display, verbs};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::fairness::Fairness;
-use crate::engine::outcome::{self, Outcome, violates};
+use crate::engine::outcome::{self, Impact, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::verbs::Verbs;
@@ -112,8 +112,8 @@ impl Protocol for Fencing {
         }
     }
 
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
-        Outcome::losing(violates(world, state, "S10"))
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(violates(world, state, "S10"))
     }
 
     fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::display;
 use crate::engine::condition::Condition;
-use crate::engine::outcome::{Outcome, Role, Service, violates};
+use crate::engine::outcome::{Impact, Role, Service, violates};
 use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{World, WorldState};
@@ -55,9 +55,9 @@ impl ClusterModel for Setting {
         }
     }
 
-    fn outcome(world: &World<Gaps>, state: &WorldState<Gaps>) -> Outcome {
+    fn outcome(world: &World<Gaps>, state: &WorldState<Gaps>) -> Impact {
         let (log, history) = (state.actors.leader_log(), &state.actors.history);
-        Outcome { acknowledged: (history.end() > 0).into(), ..Outcome::losing(violates(world, state, "G1")) }
+        Impact { acknowledged: (history.end() > 0).into(), ..Impact::losing(violates(world, state, "G1")) }
             .with(Service::Writes, log.high_watermark == log.end)
     }
 

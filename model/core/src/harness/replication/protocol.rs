@@ -6,7 +6,7 @@ use super::{display, verbs};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::fairness::Fairness;
-use crate::engine::outcome::{Outcome, Role, Service, violates};
+use crate::engine::outcome::{Impact, Role, Service, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
 use crate::engine::verbs::Verbs;
@@ -117,12 +117,12 @@ impl Protocol for Replication {
         }
     }
 
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
         let (brokers, now) = (state.actors.brokers(), &state.actors.controller.now);
         let leader = brokers.get(usize::from(now.leader));
         let has_committed_all = |one: &Broker| one.leads() && one.leader_epoch == now.epoch && one.high == one.log.end;
         let acknowledged = brokers.iter().any(|broker| broker.acked != 0).into();
-        Outcome { acknowledged, ..Outcome::losing(violates(world, state, "P1d")) }
+        Impact { acknowledged, ..Impact::losing(violates(world, state, "P1d")) }
             .with(Service::Leader, leader.is_some())
             .with(Service::Writes, leader.is_some_and(has_committed_all))
     }

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::display;
-use crate::engine::outcome::{Outcome, Role, Service, violates};
+use crate::engine::outcome::{Impact, Role, Service, violates};
 use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{World, WorldState};
@@ -71,10 +71,10 @@ impl ClusterModel for Setting {
         }
     }
 
-    fn outcome(world: &World<Tiering>, state: &WorldState<Tiering>) -> Outcome {
+    fn outcome(world: &World<Tiering>, state: &WorldState<Tiering>) -> Impact {
         let (log, committed) = (state.actors.leader_log(), &state.actors.history.committed);
         let has_lost = violates(world, state, "T1") || violates(world, state, "T2");
-        Outcome { acknowledged: (!committed.is_empty()).into(), ..Outcome::losing(has_lost) }
+        Impact { acknowledged: (!committed.is_empty()).into(), ..Impact::losing(has_lost) }
             .with(Service::Writes, log.high_watermark == log.end())
     }
 

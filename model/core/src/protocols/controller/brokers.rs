@@ -8,7 +8,7 @@ use super::fixes;
 use super::labels::{Label, Labels};
 use super::message::{Proposal, Step, Update, controller_step};
 use super::metadata::{Image, MOST_BROKERS, Partition, Set};
-use super::monitor::{self, History};
+use super::monitor::{self, BrokerGhostState};
 use super::setting::{ClusterBudget, Setting, spend};
 #[cfg(test)]
 use crate::protocols::shared::corruption;
@@ -19,7 +19,7 @@ pub struct Brokers {
     /// The newest metadata that a broker can fetch.
     pub(crate) latest: Image,
     pub(crate) left: ClusterBudget,
-    pub(crate) history: History,
+    pub(crate) history: BrokerGhostState,
 }
 
 /// The outputs of one step of the brokers.
@@ -194,7 +194,7 @@ impl Broker {
 impl Brokers {
     pub(crate) fn new(setting: &Setting, image: Image) -> Self {
         let (bounds, records) = (&setting.bounds, Set::first(setting.bounds.records));
-        let history = History::new(bounds);
+        let history = BrokerGhostState::new(bounds);
         let mut brokers = Self { all: Default::default(), latest: image, left: bounds.cluster, history };
         for id in 0..bounds.brokers {
             let log =

@@ -1,7 +1,7 @@
 //! The observer, which records what clients were told (`docs/protocols/controller.md` 1.4).
 //!
 //! It sees each step from outside: the state before, the input, the real output and the state after. Only it writes
-//! [`Told`] and [`History`], and no handler reads them.
+//! [`ControllerGhostState`] and [`BrokerGhostState`], and no handler reads them.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,7 @@ use super::setting::Bounds;
 
 /// What the controller's responses have said.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct Told {
+pub(crate) struct ControllerGhostState {
     /// The replicas that the operator expects once no reassignment is in progress, for `reassignment-ends-as-requested`.
     pub(crate) target: Set,
     /// The replicas that a cancellation restores.
@@ -27,7 +27,7 @@ pub(crate) struct Told {
 
 /// What the brokers' responses have said, and which faults have occurred.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct History {
+pub(crate) struct BrokerGhostState {
     pub(crate) acknowledged: Set,
     /// The highest offset in a `DeleteRecords` response.
     pub(crate) deleted_below: u8,
@@ -52,13 +52,13 @@ pub(crate) enum Breach {
     LogStart(u8),
 }
 
-impl Told {
+impl ControllerGhostState {
     pub(crate) fn new(replicas: Set) -> Self {
         Self { target: replicas, original: replicas, exception: false, breach: None }
     }
 }
 
-impl History {
+impl BrokerGhostState {
     pub(crate) fn new(bounds: &Bounds) -> Self {
         Self { acknowledged: Set::first(bounds.records), faults: Faults::new(bounds), ..Self::default() }
     }

@@ -8,7 +8,7 @@ use super::change::{Change, merged};
 use super::labels::Labels;
 use super::message::{Error, Step, Update, broker_step};
 use super::metadata::{Image, MOST_BROKERS, Partition, Registration, Replicas, Set};
-use super::monitor::{self, Told};
+use super::monitor::{self, ControllerGhostState};
 use super::resend::Copies;
 use super::setting::{ControllerBudget, Setting};
 #[cfg(test)]
@@ -23,7 +23,7 @@ pub struct Quorum {
     pub(crate) stale_disks: [Option<u8>; MOST_BROKERS],
     pub(crate) copies: Copies,
     pub(crate) left: ControllerBudget,
-    pub(crate) told: Told,
+    pub(crate) told: ControllerGhostState,
 }
 
 impl Quorum {
@@ -51,7 +51,7 @@ impl Quorum {
             stale_disks: [None; MOST_BROKERS],
             copies: Copies::default(),
             left: bounds.controller,
-            told: Told::new(replicas),
+            told: ControllerGhostState::new(replicas),
         }
     }
 

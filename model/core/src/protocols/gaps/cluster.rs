@@ -6,7 +6,7 @@ use smallvec::SmallVec;
 use super::fixes;
 use super::labels::Labels;
 use super::log::{Batch, Epoch, Key, Kind, Log, Offset, RecoveryPoint, TRANSACTIONAL};
-use super::monitor::{Before, History};
+use super::monitor::{Before, GhostState};
 use super::setting::{Bounds, Budget, Setting};
 use crate::engine::copying::clone_by_field;
 #[cfg(test)]
@@ -111,7 +111,7 @@ pub struct Cluster {
     /// The offset of the `DeleteRecords` request that waits for the followers, or 0.
     delayed_deletion: Offset,
     left: Budget,
-    pub(crate) history: History,
+    pub(crate) history: GhostState,
 }
 
 clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, transaction_began, delayed_deletion, left, history);
@@ -123,7 +123,7 @@ impl Cluster {
         let Bounds { brokers, outside, .. } = setting.bounds;
         let mut replicas: Vec<_> = (0..brokers).map(|broker| Replica::new(broker < brokers - outside)).collect();
         replicas[0].log.assign_epoch(0, 0);
-        let (mut left, history) = (setting.bounds.budget, History::default());
+        let (mut left, history) = (setting.bounds.budget, GhostState::default());
         left.writes += u8::from(setting.bounds.committed);
         Self {
             replicas,

@@ -1,4 +1,4 @@
-//! The observer of the cluster. It sees each step with its result, and alone writes the [`History`].
+//! The observer of the cluster. It sees each step with its result, and alone writes the [`GhostState`].
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -10,7 +10,7 @@ use crate::engine::copying::clone_by_field;
 
 /// What clients have observed.
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(crate) struct History {
+pub(crate) struct GhostState {
     /// The batches that a leader's high watermark has passed, as they were then.
     pub(crate) committed: SmallVec<[Batch; 6]>,
     /// The offset of the latest `DeleteRecords` request that the current leader has yet to answer.
@@ -22,9 +22,9 @@ pub(crate) struct History {
     pub(crate) breach: Option<Breach>,
 }
 
-clone_by_field!(History: deleting, deleted, had_unclean_election, breach; lists: committed);
+clone_by_field!(GhostState: deleting, deleted, had_unclean_election, breach; lists: committed);
 
-impl History {
+impl GhostState {
     pub(crate) fn end(&self) -> Offset {
         self.committed.last().map_or(0, |batch| batch.next)
     }

@@ -14,7 +14,7 @@ use strum::VariantNames;
 use super::label_set::LabelSet;
 use crate::engine::condition::Condition;
 use crate::engine::events::{Eventful, Events};
-use crate::engine::outcome::{Outcome, Role};
+use crate::engine::outcome::{Impact, Role};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
@@ -47,7 +47,7 @@ pub trait ClusterModel: Clone + Debug + Send + Sync + 'static {
         false
     }
     fn role(step: Self::Step) -> Role;
-    fn outcome(world: &World<OneActor<Self>>, state: &WorldState<OneActor<Self>>) -> Outcome;
+    fn outcome(world: &World<OneActor<Self>>, state: &WorldState<OneActor<Self>>) -> Impact;
 
     fn describe_state(cluster: &Self::Cluster, formatter: &mut fmt::Formatter<'_>) -> fmt::Result;
     fn describe_action(step: Self::Step) -> String;
@@ -181,7 +181,7 @@ impl<M: ClusterModel> Protocol for OneActor<M> {
         M::role(*step)
     }
 
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
         M::outcome(world, state)
     }
 

@@ -9,7 +9,7 @@ use super::fetch::Fetcher;
 use super::labels::Label;
 use super::list::List;
 use super::log::{Checkpoint, Kind, Log, Record};
-use super::monitor::History;
+use super::monitor::GhostState;
 use super::remote::{Remote, SegmentIds, State, Update};
 use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
@@ -55,7 +55,7 @@ pub struct Cluster {
     pub expiration_task: ExpirationTask,
     pub remote: Remote,
     pub left: Budget,
-    pub history: History,
+    pub history: GhostState,
 }
 
 clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, is_copy_disabled, copy_task, expiration_task, remote, left, history);
@@ -76,7 +76,7 @@ impl Cluster {
             expiration_task: ExpirationTask::default(),
             remote: Remote::default(),
             left,
-            history: History::default(),
+            history: GhostState::default(),
         };
         cluster.replicas[0].log.epochs.assign(0, 0);
         cluster

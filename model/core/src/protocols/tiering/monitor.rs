@@ -13,7 +13,7 @@ use super::setting::{Context, Setting};
 use super::steps::Step;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct History {
+pub struct GhostState {
     /// The records that a leader's high watermark has passed, except those that an unclean election has dropped.
     pub(crate) committed: Records,
     /// The records below this offset may be gone. All properties about records need it.
@@ -38,7 +38,7 @@ impl Cluster {
     }
 }
 
-impl History {
+impl GhostState {
     /// True if the last of `records`, and so each of them, is older than `retention.ms`.
     pub fn is_expired(&self, records: &[Record]) -> bool {
         records.last().is_none_or(|last| (last.epoch, records.len()) <= (self.horizon.0, self.horizon.1.into()))

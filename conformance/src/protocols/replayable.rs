@@ -36,7 +36,7 @@ pub(crate) enum MessageUse<'a> {
 }
 
 /// The protocol-specific part of the replayer.
-pub(crate) trait Playable: Vocabulary {
+pub(crate) trait Replayable: Vocabulary {
     fn shift(behaviour: &Behaviour<Self>, _by: i32) -> Cow<'_, Behaviour<Self>> {
         Cow::Borrowed(behaviour)
     }
@@ -155,7 +155,7 @@ pub(crate) trait Playable: Vocabulary {
 }
 
 /// Returns the first feature that a step's operation or expected state needs and `has` does not contain.
-pub(crate) fn step_lacks<V: Playable>(
+pub(crate) fn step_lacks<V: Replayable>(
     step: &Step<V>,
     configure: &V::Configure,
     has: &BTreeSet<Feature>,
@@ -164,11 +164,11 @@ pub(crate) fn step_lacks<V: Playable>(
 }
 
 /// True if the step is at `node`, or tests it as the peer.
-pub(crate) fn involves<V: Playable>(step: &Step<V>, node: &BrokerName) -> bool {
+pub(crate) fn involves<V: Replayable>(step: &Step<V>, node: &BrokerName) -> bool {
     step.at.as_ref() == Some(node) || V::peer(&step.operation) == Some(node)
 }
 
-/// Implements the wording methods of [`Playable`] with the functions of the `phrases` module in scope.
+/// Implements the wording methods of [`Replayable`] with the functions of the `phrases` module in scope.
 macro_rules! worded_by_phrases {
     () => {
         worded_by_phrases! {
@@ -191,13 +191,13 @@ macro_rules! worded_by_phrases {
 }
 pub(super) use worded_by_phrases;
 
-/// Implements the routing methods of [`Playable`] for the `Operation` in scope, which has `deliver` and `fail`.
+/// Implements the routing methods of [`Replayable`] for the `Operation` in scope, which has `deliver` and `fail`.
 macro_rules! routed_by_receiver {
     () => {
-        fn message_use(operation: &Operation) -> Option<super::playable::MessageUse<'_>> {
+        fn message_use(operation: &Operation) -> Option<super::replayable::MessageUse<'_>> {
             match operation {
-                Operation::Deliver(name) => Some(super::playable::MessageUse::Arrives(name)),
-                Operation::Fail(name) => Some(super::playable::MessageUse::GivenUp(name)),
+                Operation::Deliver(name) => Some(super::replayable::MessageUse::Arrives(name)),
+                Operation::Fail(name) => Some(super::replayable::MessageUse::GivenUp(name)),
                 _ => None,
             }
         }
@@ -235,7 +235,7 @@ pub(super) fn differ<T: PartialEq + ?Sized>(
 
 /// Asserts that each replacement in the JSON text of a state gives one difference, which its words show.
 #[cfg(test)]
-pub(super) fn assert_each_change_differs<V: Playable>(whole: &str, changes: &[(&str, &str)]) {
+pub(super) fn assert_each_change_differs<V: Replayable>(whole: &str, changes: &[(&str, &str)]) {
     let state = |text: &str| serde_json::from_str(text).expect("a state");
     let differences = |other: &str| V::differences(&state(whole), &state(other), &BTreeSet::new());
     assert_eq!(differences(whole), []);
