@@ -36,6 +36,10 @@ pub(crate) enum MessageUse<'a> {
 }
 
 /// The protocol-specific part of the replayer.
+///
+/// The replayer sends the steps and decides the verdict in the same way for all protocols. It asks this trait which
+/// features a step needs, and how two states differ. A step that needs a feature which the target lacks is never
+/// counted as compared.
 pub(crate) trait Replayable: Vocabulary {
     fn shift(behaviour: &Behaviour<Self>, _by: i32) -> Cow<'_, Behaviour<Self>> {
         Cow::Borrowed(behaviour)

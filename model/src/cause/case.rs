@@ -87,7 +87,11 @@ impl Case {
     }
 }
 
-/// Runs the experiments.
+/// Finds the cause of a violation by experiment.
+///
+/// It repeats the violation's steps in other configurations, such as the same design with one fix or with smaller
+/// bounds, and sees whether the property still fails. Every [`Case`] that it returns violates its property in its own
+/// configuration.
 pub(crate) struct Diagnoser<'a> {
     pub(crate) registry: &'a Registry,
     /// `states` limits each search. Without a deadline, the results are the same in every run.

@@ -242,7 +242,9 @@ impl Run {
     }
 }
 
-/// The result of a check.
+/// The result of a check: its plan, and one run per job that started.
+///
+/// Every verdict in it is final. The exit code and all reports are derived from it, and none of them searches again.
 pub(crate) struct CheckResult {
     pub(crate) plan: Plan,
     pub(crate) report: Report,

@@ -49,6 +49,10 @@ pub(crate) struct Job {
     pub(crate) explained: u64,
 }
 
+/// The searches that one `check` runs, and the tables that it prints from them.
+///
+/// The arguments are resolved into a plan once, before the first search. Each job says what its results are judged
+/// against.
 #[derive(Clone, Default)]
 pub(crate) struct Plan {
     pub(crate) jobs: Vec<Job>,

@@ -219,6 +219,10 @@ pub(crate) fn keys_that_are_off(config: &ResolvedConfig) -> Vec<String> {
     Plan::new(config, &[], &|_| true).off.into_keys().collect()
 }
 
+/// The search of one design in many bounds, and the state that its threads share.
+///
+/// [`Self::run`] consumes it, and returns one entry per cause. No search changes a key that the user has pinned or
+/// undoes one of the user's rules. With an effort, the result depends only on the question and the seed.
 pub(crate) struct Hunt<'a> {
     /// The design and the pinned keys, with the least bounds.
     question: Question,

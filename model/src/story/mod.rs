@@ -53,6 +53,10 @@ pub(crate) enum Timing {
     Any,
 }
 
+/// A user's sequence of events, checked against the verbs of its model.
+///
+/// A story fixes the order of its own steps, and its search tries every order of the routine work between them. The
+/// bounds follow from the steps, so each step has room unless `beyond` names it.
 #[derive(Clone)]
 pub(crate) struct Story {
     pub(crate) title: Option<String>,

@@ -147,6 +147,10 @@ pub struct Control {
 }
 
 /// A protocol's actors and their network, as a Stateright model.
+///
+/// The protocol supplies the handlers, and the world adds the network and lists the actions. It lists a state's actions
+/// in a fixed order, because a stored path is a list of indices into those lists. Every search must find the same
+/// successors.
 #[derive(Clone)]
 pub struct World<P: Protocol> {
     /// The protocol with its variant, mutant and bounds.

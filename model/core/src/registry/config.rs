@@ -23,7 +23,10 @@ use crate::engine::keys::About;
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::harness::shared::tunable::Tunable;
 
-/// A configuration's name with changes. A later value replaces an earlier one.
+/// A configuration's name with changes, as a user or an experiment asks for it.
+///
+/// Its keys and values are text that nothing has checked yet, and a later value replaces an earlier one. Several
+/// questions can mean the same configuration, so compare the names of their [`ResolvedConfig`]s, and not the questions.
 #[derive(Clone, Debug, Default)]
 pub struct Question {
     pub base: String,
@@ -38,7 +41,9 @@ pub struct Question {
 /// The longest walk. Each step of a counterexample is kept in memory.
 pub const MAX_WALK_STEPS: u64 = 100_000;
 
-/// A user-defined configuration, built from a name and the user's changes to its bounds and rules.
+/// A [`Question`] whose keys and values are valid, with the model instance that it describes.
+///
+/// Reports read the bounds and rules from here, so they show the values that were searched, including the defaults.
 #[derive(Clone)]
 pub struct ResolvedConfig<S = Arc<dyn ModelInstance>> {
     pub instance: S,

@@ -113,6 +113,9 @@ impl<'a> Request<'a> {
 }
 
 /// The results of one breadth-first search.
+///
+/// The explicit search, the symbolic search and the random walks all enter their violations here. A counterexample is a
+/// shortest one unless it is only in `sampled`. If `cut` is set, a property without a violation is undecided.
 #[derive(Default)]
 pub struct SearchResult {
     /// The state counts. Its `depth` counts only the depths at which all states were checked.

@@ -10,6 +10,10 @@ use crate::engine::scene::{Event, Harm, Scene, Status, last_step};
 use crate::engine::world::{Action, Envelope, World};
 
 /// A path, ready to be shown.
+///
+/// It has what each step did and the scene after it, without the protocol's types. The text, the diagrams and the pages
+/// are all drawn from it, so they agree. Frame `n` is the state after step `n`, so there is one frame more than there
+/// are steps.
 #[derive(Debug)]
 pub struct Timeline {
     /// The columns of the sequence diagram: the actors, between the outside parties that the path has.
