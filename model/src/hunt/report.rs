@@ -1,5 +1,6 @@
 //! The result of a hunt, in the formats of `check`.
 
+use std::collections::HashSet;
 use std::fmt::Write;
 
 use fencepost_core::engine::fair::Stall;
@@ -53,7 +54,11 @@ pub(crate) fn result(outcomes: &[HuntResult]) -> String {
 fn count(outcome: &HuntResult, effect: Effect) -> usize {
     let all = outcome.entries.iter().chain(&outcome.fixed);
     let costs = usize::from(effect == Effect::Added && outcome.cost.is_some());
-    costs + all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none()).count()
+    let all = all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none());
+    // Several causes can belong to one finding, which the change then fixes once.
+    let name =
+        |entry: &Entry| entry.diagnosis.label().filter(|_| effect == Effect::Fixed).unwrap_or_else(|| entry.name());
+    costs + all.map(name).collect::<HashSet<_>>().len()
 }
 
 /// The numbers of known bugs, of causes that are not known, and of permitted losses in the design.
