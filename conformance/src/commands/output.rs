@@ -27,7 +27,7 @@ pub(super) fn print_or_enter(ledger: &mut Ledger, text: &str) {
     print(text).unwrap_or_else(|error| enter_error(ledger, error));
 }
 
-/// Closes the ledger, and prints an error for each subject without evidence.
+/// Closes the ledger, and prints an error for each requirement without evidence.
 pub(super) fn conclude(ledger: Ledger) -> Conclusion {
     let conclusion = ledger.close();
     for problem in conclusion.problems() {

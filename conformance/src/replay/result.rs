@@ -35,7 +35,7 @@ pub(crate) enum Source {
         /// The names of the histories that prove a repair if they no longer break the promise.
         finished: BTreeSet<String>,
     },
-    /// The random sequences of `fuzz` for one subject. `arguments` select the one that differs.
+    /// The random sequences of `fuzz` for one workload. `arguments` select the one that differs.
     Sequences {
         summary: String,
         arguments: String,

@@ -29,7 +29,7 @@ use serde::de::DeserializeOwned;
 use self::coordinator::Coordinator;
 use self::file::Saved;
 use self::replicas::Replicas;
-use super::WorkloadKind;
+use super::Workload;
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::replay::harms::Harms;
@@ -45,7 +45,7 @@ pub(crate) trait Judge {
     /// One entry of a saved history: a map with one key.
     type Step: Clone + Serialize + DeserializeOwned;
 
-    const WORKLOAD: WorkloadKind;
+    const WORKLOAD: Workload;
     /// What a driver must declare.
     const FEATURES: &'static [Feature];
     /// The default of `--count`.
@@ -70,7 +70,7 @@ pub(crate) trait Judge {
 /// A [`Judge`], without the type of its steps.
 #[derive(Clone, Copy)]
 pub(crate) struct Mode {
-    pub(crate) workload: WorkloadKind,
+    pub(crate) workload: Workload,
     pub(crate) features: &'static [Feature],
     pub(crate) count: u64,
     pub(crate) promises: &'static [Promise],

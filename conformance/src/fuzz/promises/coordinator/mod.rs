@@ -36,7 +36,7 @@ use super::{End, Example, Judge, Observed, Stage};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{BugTest, Promise};
 use crate::assessment::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
-use crate::fuzz::WorkloadKind;
+use crate::fuzz::Workload;
 use crate::targets::{Fault, Feature, Hello};
 
 const ONE_OWNER: &str = "one-owner";
@@ -56,7 +56,7 @@ pub(crate) struct Coordinator;
 impl Judge for Coordinator {
     type Step = Step;
 
-    const WORKLOAD: WorkloadKind = WorkloadKind::Fencing;
+    const WORKLOAD: Workload = Workload::Fencing;
     const FEATURES: &'static [Feature] = &[];
     const COUNT: u64 = 140;
     const PROMISES: &'static [Promise] = &[
