@@ -159,8 +159,7 @@ fn assess(
     let choice = Choice::new((!plan.hello.variants.is_empty() && release.is_none()).then_some("fixed"), &[]);
     let is_reference = cluster.is_none() && arguments.target.is_reference();
     let mut judge = Judge { cluster, is_reference, choice, release, only: None, twins: Some(Twins::default()) };
-    let mut requirements =
-        Requirements { named: arguments.protocol.iter().copied().collect(), ..Requirements::default() };
+    let mut requirements = Requirements { named: arguments.protocol.iter().copied().collect(), ..<_>::default() };
     let mut work = Work::of(plan.traces());
     for (name, traces) in std::mem::take(&mut selection.names) {
         let ids = work.add_name(&name, &traces, &plan, &judge);

@@ -8,7 +8,8 @@ use crate::assessment::causes::Cause;
 use crate::assessment::diagnosis::KipResult;
 use crate::assessment::{Assessment, Tested, some_ids};
 use crate::exit::Exit;
-use crate::replay::result::{Source, TraceResult};
+use crate::replay::result::{Source, Totals, TraceResult};
+use crate::replay::verdict::Counts;
 
 /// The most bytes in each of the sections. GitHub drops a summary of more than 1 MiB.
 const SECTION_LIMIT: usize = 128 << 10;
@@ -24,28 +25,24 @@ pub(crate) fn render(assessment: &Assessment) -> String {
 }
 
 fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
-    let totals = assessment.totals();
-    let compared = assessment.run.sum(|it| it.compared);
+    let Totals { planned, passed, failed, inconclusive, not_run, .. } = assessment.totals();
+    let Counts { answers, refusals, states, functions, .. } = assessment.run.sum(|it| it.compared);
     writeln!(out, "### {}\n", cell(&assessment.run.hello.title()))?;
     match assessment.exit() {
+        Exit::AsExpected if failed > 0 => writeln!(out, "**Passed** (exit 0), because each failure is accepted")?,
         Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
         exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), assessment.reasons_for_exit())?,
     }
     bullets(out, "", assessment.sentences())?;
     bullets(out, "", assessment.problems())?;
     bullets(out, "", assessment.coverage())?;
-    writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
-    writeln!(out, "| ---: | ---: | ---: | ---: | ---: |")?;
-    writeln!(
-        out,
-        "| {} | {} | {} | {} | {} |\n",
-        totals.planned, totals.passed, totals.failed, totals.inconclusive, totals.not_run
-    )?;
-    writeln!(
-        out,
-        "{} responses, {} rejections, {} states and {} functions compared.",
-        compared.answers, compared.refusals, compared.states, compared.functions
-    )?;
+    writeln!(out, "\n| planned | passed | failed | inconclusive | not run |\n| ---: | ---: | ---: | ---: | ---: |")?;
+    writeln!(out, "| {planned} | {passed} | {failed} | {inconclusive} | {not_run} |")?;
+    // Histories have no expected responses.
+    if answers + refusals + states + functions > 0 {
+        write!(out, "\n{answers} responses, {refusals} rejections, ")?;
+        writeln!(out, "{states} states and {functions} functions compared.")?;
+    }
     write_failures(out, assessment)?;
     bullets(out, "", assessment.diagnosis.kips.iter().map(KipResult::sentence))?;
     assessment.tested.iter().try_for_each(|tested| write_promises(out, tested))?;

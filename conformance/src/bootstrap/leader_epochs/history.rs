@@ -28,7 +28,7 @@ const LEADER_CHANGE_LIMIT: usize = 32;
 const CACHE_LIMIT: usize = 128;
 
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct LogPlan {
+pub(super) struct Recipe {
     /// The index of an entry is its offset.
     pub(super) log: Vec<Entry>,
     pub(super) leader_epoch: i32,
@@ -36,7 +36,7 @@ pub(super) struct LogPlan {
     pub(super) needs_follower: bool,
 }
 
-impl LogPlan {
+impl Recipe {
     /// The same history with all epochs lowered by `first`, which a new partition's epoch then stands for.
     pub(super) fn relative_to(&self, first: i32) -> Self {
         let log = self.log.iter().map(|entry| Entry { epoch: entry.epoch.saturating_sub(first), ..entry.clone() });
@@ -80,7 +80,7 @@ type Slot = Arc<OnceLock<Result<Arc<Built>>>>;
 pub(crate) struct Histories {
     pub(super) namespace: Arc<Namespace>,
     pub(in crate::bootstrap) move_leader: Option<Hook>,
-    built: Mutex<BTreeMap<LogPlan, Slot>>,
+    built: Mutex<BTreeMap<Recipe, Slot>>,
 }
 
 impl Histories {
@@ -90,7 +90,7 @@ impl Histories {
     }
 
     /// With `verify`, a cached partition is replaced if its leader has changed.
-    pub(super) fn get(&self, history: &LogPlan, verify: bool) -> Result<Arc<Built>> {
+    pub(super) fn get(&self, history: &Recipe, verify: bool) -> Result<Arc<Built>> {
         let mut built = lock(&self.built);
         let evicted = if built.len() > CACHE_LIMIT { built.pop_last() } else { None };
         let slot = Arc::clone(built.entry(history.clone()).or_default());
@@ -105,7 +105,7 @@ impl Histories {
         if is_outdated { self.get(history, false) } else { result }
     }
 
-    fn build(&self, history: &LogPlan) -> Result<Built> {
+    fn build(&self, history: &Recipe) -> Result<Built> {
         let client = &self.namespace.client;
         let mut resources = Resources::new(&self.namespace);
         let partition = resources.timed_topic(self.replicas(history)?, &[])?;
@@ -144,7 +144,7 @@ impl Histories {
     }
 
     /// Fails before a topic is created if the cluster cannot give it this history.
-    fn replicas(&self, history: &LogPlan) -> Result<Replicas<'static>> {
+    fn replicas(&self, history: &Recipe) -> Result<Replicas<'static>> {
         let client = &self.namespace.client;
         let needs_election = history.leader_epoch > 0 && self.move_leader.is_none();
         if history.leader_epoch == 0 && !history.needs_follower {
