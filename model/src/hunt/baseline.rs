@@ -121,8 +121,8 @@ impl Hunt<'_> {
         let mut entries = self.entries();
         for entry in &mut entries {
             let compared = compared(entry, (self, baseline), Effect::Added);
-            // If the change also permits the steps of one of the baseline's bugs, that bug's fix no longer stops them.
-            if let (Presence::Same(there), Cause::Several) = (&compared.presence, entry.cause())
+            // The change can hide a known cause from the experiments, for example if it permits the same steps too.
+            if let (Presence::Same(there), None) = (&compared.presence, entry.diagnosis.known())
                 && let Some(known) = Some(baseline.diagnoser.diagnose(there)).filter(|one| !one.cause.is_new())
             {
                 entry.diagnosis = known;

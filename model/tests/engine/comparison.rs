@@ -95,13 +95,15 @@ fn a_setting_does_not_fix_a_loss_that_it_still_permits() {
     assert!(fixed.iter().all(|entry| entry["change"] != "fixed"), "{fixed:#?}");
 }
 
-/// With the mutant, the finding's own fix no longer stops its steps.
+/// With each of these changes, the experiments in the changed design cannot name one of Kafka's own violations.
 #[test]
-fn a_finding_keeps_its_name_under_a_mutant_that_permits_its_steps_too() {
+fn an_unchanged_violation_keeps_the_name_that_it_has_in_the_baseline() {
     let folder = Folder::new();
-    expect(&folder, &format!("hunt classic/4.4+generation-not-checked {HUNT}"), 1, &[]);
-    for entry in folder.report()["verdicts"].as_array().expect("a list") {
-        assert_eq!(entry["new"], entry["change"] == "added", "{entry}");
+    for design in ["classic/4.4+generation-not-checked", "compaction/4.4 --rule KIP-534=undone"] {
+        expect(&folder, &format!("hunt {design} {HUNT}"), 1, &[]);
+        for entry in folder.report()["verdicts"].as_array().expect("a list") {
+            assert_eq!(entry["new"], entry["change"] == "added", "{entry}");
+        }
     }
 }
 
