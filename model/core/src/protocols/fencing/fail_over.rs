@@ -91,9 +91,10 @@ pub fn rules_of(setting: &Setting, coordinator: &Coordinator) -> FencingRules {
     }
 }
 
-/// True if a member's record has assignment epochs: since KIP-1251, and in any design whose commit check reads them.
+/// True if a member's record has assignment epochs.
 #[must_use]
 pub fn stores_assignment_epochs(rules: &FencingRules) -> bool {
+    // Kafka stores them since KIP-1251, and so does any design whose commit check reads them.
     rules.release >= Release::V4_3
         || matches!(rules.commit_check, CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned)
 }
