@@ -1,8 +1,8 @@
 """Checks that a release means the same in the checker, in its traces and in the replayer.
 
 bugs    A bug's trace passes on the release that it came from, also with a fix that this release has, and fails with its
-        own fix. So does a counterexample that the checker finds in the whole release. `model/data/untraced.txt` lists the
-        bugs that no trace can show. The trace of a withdrawn mutant passes as it is written, and fails on a release
+        own fix. So does a counterexample that the checker finds in the whole release. `model/data/untraced.txt` lists
+        the bugs that no trace can show. The trace of a withdrawn mutant passes as it is written, and fails on a release
         with that ticket.
 paths   A random path of a release passes as it is written, and under the name of that release.
 files   An edit of a printed file asks the same question as the flags for that edit.

@@ -1,9 +1,9 @@
 """Follows every bug in Kafka's history and every finding from its name to a replay, as a user would.
 
 For a modelled bug, the name must show the violation, the fix must remove it and visibly change the blamed step, and the
-exported trace must pass on the reference with the bug and fail with the fix. `model/data/untraced.txt` lists the exceptions.
-`export NAME` must keep the law in `exported.py`. The script also checks the files in `conformance/bugs`, from which
-`replay NAME` takes a bug's traces.
+exported trace must pass on the reference with the bug and fail with the fix. `model/data/untraced.txt` lists the
+exceptions. `export NAME` must keep the law in `exported.py`. The script also checks the files in `conformance/bugs`,
+from which `replay NAME` takes a bug's traces.
 """
 
 import argparse

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Run `replay --bootstrap` on several brokers, confirm their failures with librdkafka, and generate a page.
 
-The page is docs/findings/brokers.md. The results are kept in model/data/results, so a run of some brokers keeps those of
-the others.
+The page is docs/findings/brokers.md. The results are kept in model/data/results, so a run of some brokers keeps those
+of the others.
 """
 
 import argparse

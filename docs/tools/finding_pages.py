@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Check the text that the manual takes from the catalogue in model/core/findings and from model/data/results/demos.json.
+"""Check the text that the manual takes from model/core/findings and from model/data/results/demos.json.
 
 That is the title and the first list of each finding's page or section, the table of docs/findings/README.md,
 the lists of docs/findings/filing.md, and the figures in the README. The rest is not generated.

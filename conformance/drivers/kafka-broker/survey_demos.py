@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Run each finding's demo on the newest patch of each Kafka line, and record what it shows in model/data/results/demos.json.
+"""Run each finding's demo on the newest patch of each Kafka line, and record what it shows.
 
-It runs only what that file lacks, so it can resume; `.ci/run demos` checks the recorded results.
+The results are in model/data/results/demos.json. The script runs only what that file lacks, so it can resume.
+`.ci/run demos` checks the recorded results.
 A release that lacks a finding's feature is skipped.
 Exit codes: 0 done, 1 a repeated run differs from the file or a result is not explained, 2 usage.
 """
