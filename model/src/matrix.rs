@@ -72,7 +72,7 @@ pub enum MatrixError {
         source: std::io::Error,
     },
     /// The file is not a valid matrix.
-    #[error("{}{}: {message}", path.display(), place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default())]
+    #[error("{}{}: {message}", path.display(), place.map_or_default(|place| format!(":{}:{}", place.line, place.column)))]
     Syntax {
         /// The path of the matrix file.
         path: PathBuf,

@@ -239,7 +239,7 @@ impl Judged {
             })
             .collect();
         if let Some((fault, saved)) = &self.fault {
-            let place = saved.as_ref().map(|path| format!("; its history is in {path}")).unwrap_or_default();
+            let place = saved.as_ref().map_or_default(|path| format!("; its history is in {path}"));
             let verdict = Verdict::broken(None, Fault { message: fault.message.clone() + &place, ..fault.clone() });
             results.push(result("target-responds", "The target responds in every history", saved.as_ref(), verdict));
         }

@@ -68,7 +68,7 @@ impl Judge<'_> {
 
     /// What the twins have shown of their bugs since the last call.
     pub(super) fn take_twins(&self) -> Vec<TwinResult> {
-        let mut all = self.twins.as_ref().map(|twins| std::mem::take(&mut *lock(&twins.results))).unwrap_or_default();
+        let mut all = self.twins.as_ref().map_or_default(|twins| std::mem::take(&mut *lock(&twins.results)));
         all.sort_by_key(|twin| twin.fix.name);
         all
     }

@@ -65,7 +65,6 @@ enum Command {
 }
 
 /// Parses this process's arguments, runs the command, and returns its exit code.
-#[must_use]
 pub fn main() -> ExitCode {
     run().number().into()
 }

@@ -168,7 +168,7 @@ fn update_list(path: &Path, assessment: &Assessment, notes: &mut Vec<String>) ->
     let updated = old.with_entries_for(&planned, assessment.is_filtered).with_pins_for(&all);
     updated.write().map_err(|error| format!("cannot write {error}"))?;
     for entry in old.entries_removed_by(&updated) {
-        let link = entry.link.as_ref().map(|link| format!(" ({link})")).unwrap_or_default();
+        let link = entry.link.as_ref().map_or_default(|link| format!(" ({link})"));
         notes.push(format!(
             "Removed from the list, because it no longer fails: {}. Its reason was: {}{link}",
             entry.trace, entry.reason

@@ -198,7 +198,7 @@ fn assess(
     run.results.extend(checks.into_iter().chain(judged.iter().flat_map(Judged::results)));
     run.interrupted = cancelled.load(Ordering::Relaxed);
 
-    let excuse = release.map(|release| format!("It is excused, because {release} has it too.")).unwrap_or_default();
+    let excuse = release.map_or_default(|release| format!("It is excused, because {release} has it too."));
     let unfit = plan.unfit(&work.traces).into_iter().filter(|_| plan.is_whole).collect();
     let tested = Tested { judged, excuse, left_out, unfit };
     requirements.claimed = plan.claimed();

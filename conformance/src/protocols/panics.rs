@@ -26,7 +26,7 @@ pub(crate) fn contain<T>(at: Option<Place>, work: impl FnOnce() -> T) -> Result<
     catch_unwind(AssertUnwindSafe(work)).map_err(|payload| {
         let formatted = payload.downcast_ref::<String>().map(String::as_str);
         let message = formatted.or_else(|| payload.downcast_ref::<&str>().copied()).unwrap_or("no message");
-        let place = at.map(|at| format!(" at {at}")).unwrap_or_default();
+        let place = at.map_or_default(|at| format!(" at {at}"));
         let fault = Fault::new(FaultKind::Died, format!("fencepost's reference panicked{place}: {message}"));
         FIRST.set(FIRST.take().or_else(|| Some(Panic { at, fault: fault.clone() })));
         fault

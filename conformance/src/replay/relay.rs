@@ -69,8 +69,7 @@ impl<V: Replayable> Relay<V> {
             Some(MessageUse::Arrives(name)) => Some((name.clone(), place.clone())),
             _ => None,
         };
-        let mut labels: Vec<(&MessageName, &V::Message)> =
-            reply.map(|reply| reply.sends.iter().collect()).unwrap_or_default();
+        let mut labels: Vec<(&MessageName, &V::Message)> = reply.map_or_default(|reply| reply.sends.iter().collect());
         for (name, message) in &step.sends {
             let place_of = labels.iter().position(|(_, got)| *got == message);
             let label = place_of.map(|found| labels.remove(found).0.clone());

@@ -64,7 +64,7 @@ fn write_failures(out: &mut String, assessment: &Assessment) -> fmt::Result {
     let broken = assessment.breakdowns().into_iter().filter_map(|group| {
         let result = group[0];
         let breakdown = result.verdict().breakdown()?;
-        let place = breakdown.at.map(|at| at.to_string()).unwrap_or_default();
+        let place = breakdown.at.map_or_default(|at| at.to_string());
         let message = cell(&breakdown.fault.with_standard_error());
         Some(format!("| `{}` | broken | {place} | {message} | {} | {} | |", result.id, listed(result), group.len()))
     });
@@ -103,7 +103,7 @@ fn write_promises(out: &mut String, Tested { judged, excuse, left_out, .. }: &Te
     section(out, "| histories | promise | result |\n| --- | --- | --- |\n", rows)?;
     let examples = results().filter_map(|(_, result)| {
         let breach = result.failure()?;
-        let saved = breach.saved.as_ref().map(|path| format!(" It is saved as {}.", cell(path))).unwrap_or_default();
+        let saved = breach.saved.as_ref().map_or_default(|path| format!(" It is saved as {}.", cell(path)));
         let head = format!("- `{}`: {}.{saved}", result.promise.name, cell(&breach.message));
         Some(breach.requests.iter().fold(head, |text, request| text + "\n  - " + &cell(request.trim())))
     });

@@ -45,7 +45,7 @@ fn a_negative_epoch_or_offset_is_rejected() {
     let mut cache = EpochCache::default();
     assert!(cache.assign(LeaderEpoch(-1), Offset(0)).is_err());
     assert!(cache.assign(LeaderEpoch(0), Offset(-1)).is_err());
-    assert!(cache.entries().is_empty());
+    assert_eq!(cache.entries(), []);
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn loading_the_file_assigns_each_entry_and_rejects_corruption() {
     let fs = MemoryFs::new();
     fs.create_dir(Path::new("/logs/t-0")).expect("a directory");
     fs.create(Path::new(FILE)).expect("a file");
-    assert!(opened(&fs).expect("an empty file").entries().is_empty());
+    assert_eq!(opened(&fs).expect("an empty file").entries(), []);
     fs.damage(Path::new(FILE), |bytes| *bytes = b"0\n3\n0 0\n3 17\n2 10\n".to_vec());
     let read: Vec<_> = opened(&fs).expect("readable").entries().iter().map(|e| (e.epoch.0, e.start_offset.0)).collect();
     assert_eq!(read, [(0, 0), (2, 10)]);

@@ -191,7 +191,7 @@ impl World {
             }
             Err(error) => return Err(format!("{id}: {error}")),
         };
-        let now = self.state(id).map(|state| state.log).unwrap_or_default();
+        let now = self.state(id).map_or_default(|state| state.log);
         for message in &effects.sends {
             if matches!(message.content, Content::Fetch(_)) {
                 self.fetched_with.insert((message.from, message.correlation), now.clone());

@@ -98,7 +98,7 @@ fn unread(given: &Given) -> String {
 pub(crate) fn basis(assessments: &[Assessment], given: &Given) -> String {
     let is_plain = matches!(given.release_source, ReleaseSource::Flag) && given.settings.unread.is_empty();
     let first = assessments.first().filter(|_| !is_plain);
-    first.map(|assessment| format!("{}\n{}", subject(assessment, given), unread(given))).unwrap_or_default()
+    first.map_or_default(|assessment| format!("{}\n{}", subject(assessment, given), unread(given)))
 }
 
 /// The bugs that need a backport, and the losses that the settings permit. Every format starts with them.

@@ -121,7 +121,7 @@ fn nodes(minimums: [Option<u8>; 3], elr: Option<bool>) -> Given {
     let mut given = given(&Vec::from_iter(elr.map(|is_on| (VALUES[0].0, if is_on { "1" } else { "0" }))));
     given.is_empty = false;
     for (id, (role, minimum)) in ["broker", "broker", "controller"].into_iter().zip(minimums).enumerate() {
-        let line = minimum.map(|value| format!("min.insync.replicas={value}")).unwrap_or_default();
+        let line = minimum.map_or_default(|value| format!("min.insync.replicas={value}"));
         let text = format!("node.id={id}\nprocess.roles={role}\n{line}");
         given.settings.read("file", text.as_bytes()).expect("a valid file");
     }

@@ -154,7 +154,7 @@ impl Assessment {
             given.settings.check(condition, Effect::Permits, release).is_some_and(|check| check.is_possible())
         };
         let version = given.versions.iter().find(|version| version.first == release);
-        let later_patches = version.map(|version| version.later.clone()).unwrap_or_default();
+        let later_patches = version.map_or_default(|version| version.later.clone());
         let in_any_patch = |presence: &dyn Fn(KafkaRelease) -> Presence| {
             let all = std::iter::once(release).chain(later_patches.iter().copied()).map(presence);
             let rank = |presence: &Presence| match presence {

@@ -209,7 +209,7 @@ fn lines(entries: &[&Entry], of: &Assessment, most: usize) -> String {
     for entry in shown {
         let is_partial = entry.bug.fixed_in().into_iter().any(|release| entry.is_partly_fixed_in(release));
         let verb = if is_partial { "partly fixed" } else { "fixed" };
-        let fixed = of.fixed_in(entry).map(|releases| format!("{verb} in {releases}: ")).unwrap_or_default();
+        let fixed = of.fixed_in(entry).map_or_default(|releases| format!("{verb} in {releases}: "));
         let line = format!("  {:width$}  {fixed}{}", entry.name, entry.impact);
         let _ = match line.get(..COLUMNS - 3) {
             Some(start) if line.len() > COLUMNS => {
@@ -368,7 +368,7 @@ pub(crate) fn markdown() -> String {
         + &"| --- ".repeat(7)
         + "|\n";
     for finding @ Finding { title, impact, .. } in Finding::all() {
-        let alias = finding.alias.map(|alias| format!(" ({alias})")).unwrap_or_default();
+        let alias = finding.alias.map_or_default(|alias| format!(" ({alias})"));
         let model = if finding.configuration.is_empty() { "" } else { "yes" };
         let (classes, scripted) = (finding.classes.join(", "), finding.scripted.join(", "));
         let scripted = (!scripted.is_empty()).then(|| format!("with a scripted controller: {scripted}"));

@@ -203,7 +203,7 @@ impl<'a> Comparison<'a> {
 
     /// The events of each frame. Those of the steps that a property only supposes are left out.
     fn events(&self) -> Vec<Vec<String>> {
-        let mut events = self.case.map(Case::events).unwrap_or_default();
+        let mut events = self.case.map_or_default(Case::events);
         events.truncate(self.violating.timeline.frames.len());
         events
     }
@@ -244,7 +244,7 @@ impl<'a> Comparison<'a> {
     /// The first difference can be a harmless step, so it is not called the mistake.
     fn of_unknown_mistake(&self, fix: &Fix, rejection: Option<Rejection>) -> Explanation {
         let ViolatingPath { timeline, property, .. } = self.violating;
-        let flaw = rejection.map(|one| one.text + " ").unwrap_or_default();
+        let flaw = rejection.map_or_default(|one| one.text + " ");
         let why = format!("{flaw}The run first differs at step {} from the one {}.", self.suspect, fix.design);
         let step = timeline.verdict(property).map_or(timeline.steps(), |violation| violation.since);
         (Heading::Shows("The property fails"), step, why)

@@ -176,7 +176,7 @@ impl Cause {
         let of_finding = |finding: &Finding| KafkaRelease::first_with(finding.features, finding.since);
         let since = self.kafka_bug().map(|bug| bug.since).or_else(|| of_finding(self.finding()?));
         let Some(since) = since.filter(|_| is_unchanged) else { return false };
-        let variants = Shipped::named(name.protocol).map(|shipped| (shipped.variants)()).unwrap_or_default();
+        let variants = Shipped::named(name.protocol).map_or_default(|shipped| (shipped.variants)());
         let line = variants.iter().find(|one| one.name == name.variant).and_then(|one| one.kafka.last().copied());
         KafkaRelease::named(line.unwrap_or(name.variant))
             .is_some_and(|last| last < since && !(line.is_some() && last.shares_branch(since)))

@@ -33,7 +33,7 @@ impl Diagnosis {
                 (name.clone(), format!("{}: {}", self.undone.as_ref().map_or(name, undone), bug.title))
             }
             (Cause::Limit(limit), _) => {
-                let name = limit.report.as_ref().map(|report| format!(" [{}]", report.name)).unwrap_or_default();
+                let name = limit.report.as_ref().map_or_default(|report| format!(" [{}]", report.name));
                 (format!("a known limit. {}", limit.cause), format!("Known limit: {}{name}", limit.cause))
             }
             (Cause::Permitted(when), _) => {

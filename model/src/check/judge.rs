@@ -123,7 +123,7 @@ impl Judge<'_> {
         Verdict {
             configuration: run.instance.name().to_owned(),
             property: if some_fail { "others" } else { "all" }.to_owned(),
-            statement: run.unviolated.as_ref().map(super::scope::Unviolated::caveat).unwrap_or_default(),
+            statement: run.unviolated.as_ref().map_or_default(super::scope::Unviolated::caveat),
             expected: if is_known { Answer::Holds } else { Answer::Unknown },
             found,
             as_expected: is_known && found == Answer::Holds && differences.is_empty(),

@@ -211,7 +211,7 @@ impl Unviolated {
         let Some(seen) = &self.observed else { return Vec::new() };
         let absent = seen.faults.iter().filter(|fault| fault.enabled && is_users(&fault.key) && !seen.has(fault));
         let absent = absent.map(|Fault { key, words, needs, .. }| {
-            let needs = needs.map(|needs| format!(" It needs {needs}.")).unwrap_or_default();
+            let needs = needs.map_or_default(|needs| format!(" It needs {needs}."));
             format!("The key `{key}` enables a fault that never occurred: {words}.{needs}")
         });
         absent.collect()

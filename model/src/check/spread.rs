@@ -146,7 +146,7 @@ fn places(team: &Team, done: &[Done]) -> Vec<Place> {
     for (number, share) in done.iter().flat_map(|done| done.explored.shares.iter().enumerate()) {
         let place = places.entry(share.process).or_default();
         place.process = share.process;
-        place.address = team.hosts.get(share.process).map(ToString::to_string).unwrap_or_default();
+        place.address = team.hosts.get(share.process).map_or_default(ToString::to_string);
         let local = number % team.workers.max(1);
         if place.workers.len() <= local {
             place.workers.resize(local + 1, 0);

@@ -150,7 +150,7 @@ impl StoryReport {
         let limits = Limits { states: Some(states), ..limits.clone() };
         let any = (self.story.timing == Timing::Rest).then(|| self.story.with_timing(Timing::Any, registry));
         if let Some(Ok((story, config))) = any {
-            let left_out = story.left_out_in_words().map(|text| format!(" {text}")).unwrap_or_default();
+            let left_out = story.left_out_in_words().map_or_default(|text| format!(" {text}"));
             let passes = format!("With `timing: any`, nothing new fails.{left_out}");
             let words = Words { name: "timing", flag: "--timing any", with: "With other timings", passes: &passes };
             self.variations.push(self.variation(registry, (&story, config.instance.as_ref()), &words, &limits));
@@ -196,7 +196,7 @@ impl StoryReport {
                 None => (*passes).to_owned(),
             },
         };
-        let limit = played.counted.cut.map(|_| format!(" --state-limit {states}")).unwrap_or_default();
+        let limit = played.counted.cut.map_or_default(|_| format!(" --state-limit {states}"));
         let command = violated
             .first()
             .map(|first| format!("{} show {} {flag} --violates {first}{limit}", program(), self.arguments));

@@ -256,7 +256,7 @@ impl Arguments {
             all: self.all,
             threads: threads(self.threads),
             bless: self.bless,
-            matrix: directory.map(PathBuf::from).unwrap_or_default(),
+            matrix: directory.map_or_default(PathBuf::from),
             limits: self.limits.limits(),
             spread: spread(self)?,
         };

@@ -230,7 +230,7 @@ fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
 
 fn print_violations(instance: &dyn ModelInstance, path: &Indices) -> Result<(), CliError> {
     let at_end = instance.violated(path).map_err(RenderError::Path)?;
-    let earlier = instance.timeline(path).as_ref().map(first_violations).unwrap_or_default();
+    let earlier = instance.timeline(path).as_ref().map_or_default(first_violations);
     for claim in instance.properties() {
         let Some(steps) = earlier.get(claim.id).copied().or_else(|| at_end.contains(&claim).then(|| path.steps()))
         else {

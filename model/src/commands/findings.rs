@@ -270,7 +270,7 @@ fn idle_switch(name: &str, value: &str, bounds: &[Bound]) -> Option<String> {
         Finding::all().any(|one| one.protocol == bound.protocol && !terms::meet(one.needs, &value_of))
     };
     let switch = Model::named(bounds.first()?.protocol)?.off_if.first();
-    let hint = switch.map(|switch| format!("; that model's findings are ruled out if {switch}")).unwrap_or_default();
+    let hint = switch.map_or_default(|switch| format!("; that model's findings are ruled out if {switch}"));
     (name.contains('.') && value.eq_ignore_ascii_case("false") && !bounds.iter().any(rules_out))
         .then(|| format!("{name}={value} rules out no finding of the model {}{hint}", bounds[0].protocol))
 }

@@ -146,7 +146,7 @@ fn command_for(registry: &Registry) -> clap::Command {
     if registry.protocols.iter().any(|entry| entry.shipped.is_some()) {
         return command();
     }
-    let started_as = std::env::args_os().next().map(PathBuf::from).unwrap_or_default();
+    let started_as = std::env::args_os().next().map_or_default(PathBuf::from);
     OTHER_PROGRAM
         .get_or_init(|| started_as.file_stem().map_or(PROGRAM.into(), |name| name.to_string_lossy()).into_owned());
     let protocols: Vec<_> = registry.protocols.iter().map(|entry| entry.name).collect();
@@ -160,7 +160,6 @@ fn command_for(registry: &Registry) -> clap::Command {
 }
 
 /// Runs the process's command line on these protocols, and prints any error.
-#[must_use]
 pub fn main(registry: &Registry) -> ExitCode {
     let parsed = command_for(registry).try_get_matches().and_then(|matches| Program::from_arg_matches(&matches));
     let parsed = parsed.unwrap_or_else(|error| {

@@ -182,7 +182,7 @@ impl Arguments {
         };
         let proposal = Proposal::named(name).filter(|_| self.format == Format::Text && self.overrides.is_empty());
         let heading = proposal.map(|(ours, proposal)| {
-            let reason = proposal.reason().map(|reason| text::paragraph(&reason)).unwrap_or_default();
+            let reason = proposal.reason().map_or_default(|reason| text::paragraph(&reason));
             format!("The design {ours}\n{reason}In our model, {}:\n", selected.instance.name())
         });
         // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
@@ -243,7 +243,7 @@ impl Arguments {
         }
         let _ = writeln!(text, "In {}:", shown.instance.name());
         text += &self.formatted(&shown.instance, path, Some(Claim { id, is_shortest }), registry)?;
-        for (name, title) in bug.past().map(stories_of).unwrap_or_default() {
+        for (name, title) in bug.past().map_or_default(stories_of) {
             let _ =
                 writeln!(text, "{}  {} show {name}", paragraph(&format!("The KIP's own story: {title}.")), program());
         }
@@ -308,7 +308,7 @@ impl Arguments {
             Format::Text => {
                 let diagnoser = Story::diagnoser(chosen.story.as_ref(), registry);
                 let mistake = property.and_then(|property| mistake(&diagnoser, instance, path, property));
-                let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
+                let mut text = title.as_ref().map_or_default(|title| format!("{title}\n"));
                 // In a story, and in the steps that the user has typed, the length is that of the told run.
                 let is_told = !self.steps.has_path() && (chosen.story.is_some() || !self.steps.is_empty());
                 let is_shortest = |id| is_told || length::shortest(instance, id, registry) == Some(path.steps());
@@ -395,7 +395,7 @@ fn violations(instance: &dyn ModelInstance, search: &Search, registry: &Registry
         let found =
             diagnoser.shortest(&question, instance.find_property(property.id)?, &diagnoser.limits).ok().flatten();
         let cause = found.and_then(|violation| diagnoser.diagnose(&violation).words(Length::Short));
-        let cause = cause.map(|words| format!(", {words}")).unwrap_or_default();
+        let cause = cause.map_or_default(|words| format!(", {words}"));
         let _ = writeln!(text, "  {}: {} steps{cause}", instance.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);
     }

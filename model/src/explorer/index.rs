@@ -107,7 +107,7 @@ fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<Strin
         return all.iter().filter(|release| bug.is_played_in(**release)).map(ToString::to_string).collect();
     }
     let name = Name::of(entry.configuration.split(':').next().unwrap_or_default());
-    let variants = Shipped::named(entry.instance.model()).map(|shipped| (shipped.variants)()).unwrap_or_default();
+    let variants = Shipped::named(entry.instance.model()).map_or_default(|shipped| (shipped.variants)());
     let is_in = |release: KafkaRelease| match name.mutant {
         Some(mutant) => release.bugs().any(|bug| {
             bug.protocol == entry.instance.model() && bug.mutant.as_deref() == Some(mutant) && !bug.is_withdrawn()

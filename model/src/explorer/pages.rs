@@ -196,7 +196,7 @@ impl<'a> Pages<'a> {
             has_story => entry.has_story(),
             mistake => context! { step => mistake.step, heading, why => mistake.why, instead => mistake.instead },
             run_or_read => entry.kafka_bug.map(run_or_read),
-            stories => entry.kafka_bug.map(stories_of).unwrap_or_default(),
+            stories => entry.kafka_bug.map_or_default(stories_of),
             results => entry.is_chosen().then(|| scenario::results(instance.as_ref(), &path)),
             untraced => why_untraced(&entry.name),
             harm => context! { step => verdict.since, statement => verdict.statement, text => timeline.explain(verdict.since, verdict) },

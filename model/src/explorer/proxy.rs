@@ -87,7 +87,7 @@ impl View {
 
     /// Lists the known counterexamples, the most harmful first. The other properties follow once a search has decided them.
     pub(super) fn status(&self, found: &Found) -> Value {
-        let opened = self.instance.timeline(&self.path).as_ref().map(first_violations).unwrap_or_default();
+        let opened = self.instance.timeline(&self.path).as_ref().map_or_default(first_violations);
         let (mut violated, mut others) = (Vec::new(), Vec::new());
         for (index, property) in self.instance.properties().iter().enumerate() {
             let own = opened.get(property.id).map(|step| Indices(self.path.0[..=*step].to_vec()));

@@ -386,8 +386,7 @@ impl<'a> Hunt<'a> {
         }
         let sides = || std::iter::once(&self).chain(self.baseline.as_deref());
         let is_safe = sides().all(|side| !side.work().has_panicked);
-        let mut fixed =
-            self.baseline.as_ref().filter(|_| is_safe).map(|one| self.compare_with(one)).unwrap_or_default();
+        let mut fixed = self.baseline.as_ref().filter(|_| is_safe).map_or_default(|one| self.compare_with(one));
         let mut entries = self.entries();
         for all in [&mut entries, &mut fixed] {
             all.sort_by_key(|entry| {

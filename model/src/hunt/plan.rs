@@ -66,7 +66,7 @@ pub(super) fn pin(question: &mut Question, config: &ResolvedConfig) {
 
 /// The pins that switch on the model's events which are otherwise off.
 pub(crate) fn more_events(protocol: &str) -> Vec<(String, String)> {
-    Plan::stored(protocol).map(|plan| plan.more_events.0).unwrap_or_default()
+    Plan::stored(protocol).map_or_default(|plan| plan.more_events.0)
 }
 
 #[derive(Default, Deserialize)]

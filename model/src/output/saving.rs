@@ -85,7 +85,7 @@ fn save_entry(
     } else {
         let change = folder.write(&file, &text)?;
         change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
-        let caveat = flaw.map(|flaw| format!(". {flaw}")).unwrap_or_default();
+        let caveat = flaw.map_or_default(|flaw| format!(". {flaw}"));
         print(format!("Saved {}{caveat}\n", file.display()))?;
     }
     Ok(cut)

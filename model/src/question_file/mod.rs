@@ -219,8 +219,7 @@ impl ConfigFile {
             let stray = value
                 .chars()
                 .find_map(fencepost_fixtures::program::invisible)
-                .map(|name| format!("; it has {name}"))
-                .unwrap_or_default();
+                .map_or_default(|name| format!("; it has {name}"));
             let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}{stray}"));
             if key == "states" {
                 expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);

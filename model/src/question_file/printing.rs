@@ -23,7 +23,7 @@ pub(crate) fn print(given: &Question, expected: &Expected, registry: &Registry) 
     let config = registry.configure(given)?;
     let start = registry.configure(&Question { base: given.base.clone(), ..Question::default() })?;
     let (instance, mut base) = (config.instance.as_ref(), given.base.clone());
-    let mut out = Starter::of(&config).map(|starter| starter.introduction(Name::of(&base))).unwrap_or_default();
+    let mut out = Starter::of(&config).map_or_default(|starter| starter.introduction(Name::of(&base)));
     out.push_str("# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\n");
     for key in config.bounds.iter().filter(|key| brings_a_bug_back(&key.name, &text(&key.value))) {
         let has_own_name = given.bounds.iter().any(|(name, _)| key.is_named(name) && !key.has_kafka_name(name));
@@ -65,7 +65,7 @@ fn bounds(given: &Question, config: &ResolvedConfig) -> String {
             }
             _ => format!("  {name}: {value}\n"),
         };
-        help(key) + &setting.map(entry).unwrap_or_default() + &own
+        help(key) + &setting.map_or_default(entry) + &own
     };
     // The user's settings come first, and keep their order.
     let mut keys: Vec<_> = config.bounds.iter().collect();
@@ -98,7 +98,7 @@ fn rules(given: &Question, config: &ResolvedConfig, start: &ResolvedConfig) -> S
 }
 
 fn help(key @ About { kafka_name, help, .. }: &About) -> String {
-    let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
+    let kafka = kafka_name.map_or_default(|(name, _)| format!(" Kafka's name: {name}."));
     // A rule's help is its doc comment, which can have several lines.
     format!("  # {}. Allowed: {}.{kafka}\n", help.replace('\n', " "), key.allowed())
 }
@@ -118,7 +118,7 @@ pub(crate) fn last_values(pairs: &[Pair]) -> impl Iterator<Item = &Pair> {
 /// A story as a file, with the changes of the flags and without the derived bounds.
 pub(crate) fn print_story(story: &Story, config: &ResolvedConfig, expected: &Expected) -> String {
     let Question { base, bounds, rules, unconditional, .. } = &story.given;
-    let mut out = story.title.as_ref().map(|title| format!("title: {}\n", json!(title))).unwrap_or_default();
+    let mut out = story.title.as_ref().map_or_default(|title| format!("title: {}\n", json!(title)));
     let _ = writeln!(out, "configuration: {base}");
     for (section, pairs) in [("set", bounds), ("rules", rules)].into_iter().filter(|(_, pairs)| !pairs.is_empty()) {
         let _ = writeln!(out, "{section}:");
@@ -130,7 +130,7 @@ pub(crate) fn print_story(story: &Story, config: &ResolvedConfig, expected: &Exp
 }
 
 fn expectations(ResolvedConfig { instance, .. }: &ResolvedConfig, expected: &Expected) -> String {
-    let mut out = expected.impossible.map(|step| format!("  impossible: {step}\n")).unwrap_or_default();
+    let mut out = expected.impossible.map_or_default(|step| format!("  impossible: {step}\n"));
     out.extend(expected.is_stuck.then_some("  consumer: stuck\n"));
     if !expected.untested.is_empty() {
         let _ = writeln!(out, "  untested: [{}]", expected.untested.join(", "));
@@ -139,8 +139,7 @@ fn expectations(ResolvedConfig { instance, .. }: &ResolvedConfig, expected: &Exp
         let _ = writeln!(out, "  states: {states}");
     }
     for (property, verdict) in &expected.verdicts {
-        let causes =
-            expected.causes.get(property).map(|names| format!("{BECAUSE}{}", names.join(" and "))).unwrap_or_default();
+        let causes = expected.causes.get(property).map_or_default(|names| format!("{BECAUSE}{}", names.join(" and ")));
         let _ = writeln!(out, "  {}: {verdict}{causes}", instance.property_name(instance.properties()[*property].id));
     }
     out

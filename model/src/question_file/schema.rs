@@ -38,7 +38,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         {
             rules["patternProperties"] = json!({format!("^({names})$"): {"enum": STATES.map(|(word, _)| word)}});
         }
-        let bugs = name_pattern(own()).map(|names| format!("|^({names})(:.+)?$")).unwrap_or_default();
+        let bugs = name_pattern(own()).map_or_default(|names| format!("|^({names})(:.+)?$"));
         let vocabulary = vocabularies().get(config.model());
         let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
         let counts = ["states", "impossible"].map(|key| (key.to_owned(), count.clone()));

@@ -42,7 +42,6 @@ enum Results {
 }
 
 /// `folder` is that of this crate.
-#[must_use]
 pub fn main(folder: &Path) -> ExitCode {
     let (arguments, registry, mut problems) = (Arguments::parse(), Registry::shipped(), Vec::new());
     let read = |file: &str| fs::read_to_string(folder.join(file)).map_err(|error| format!("{file}: {error}"));

@@ -60,7 +60,7 @@ pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<Strin
     let evidence =
         [("on clusters of", ran), ("in the model of", searched)].into_iter().filter(|(_, all)| !all.is_empty());
     let evidence: Vec<_> = evidence.map(|(kind, all)| format!("{kind} {}", in_words(&all))).collect();
-    let unless = exception(condition, effect).map(|command| format!(", unless {command}")).unwrap_or_default();
+    let unless = exception(condition, effect).map_or_default(|command| format!(", unless {command}"));
     (!evidence.is_empty()).then(|| format!("{condition}{unless} (checked {})", evidence.join(", and ")))
 }
 

@@ -59,7 +59,7 @@ pub(crate) fn listed(actions: &[(usize, String)]) -> String {
 
 /// One sentence for each property that a state of the path violates, and for each event that switched properties off.
 pub(crate) fn results(instance: &dyn ModelInstance, path: &Indices) -> Vec<String> {
-    let violated = instance.timeline(path).as_ref().map(first_violations).unwrap_or_default();
+    let violated = instance.timeline(path).as_ref().map_or_default(first_violations);
     let sentences = violated.iter().map(|(id, step)| format!("Step {step} violates {}.", instance.property_title(id)));
     sentences.chain(unviolated(instance, path)).collect()
 }

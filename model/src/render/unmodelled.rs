@@ -63,7 +63,7 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
         out += &wrapped("  Related findings:", 4, findings);
     }
     for entry in &registry.protocols {
-        let mutants = entry.shipped.map(|shipped| (shipped.mutants)()).unwrap_or_default();
+        let mutants = entry.shipped.map_or_default(|shipped| (shipped.mutants)());
         for (mutant, summary) in mutants.iter().filter(|(_, summary)| cites(summary, &id)) {
             out += &paragraph(&format!("The mutant {mutant} of {}: {summary}", entry.name));
             let shown = entry.instances.iter().find(|one| Name::of(one.name()).mutant == Some(mutant));

@@ -92,7 +92,7 @@ impl Hunted {
         // The hunt must not switch on a feature that the release lacks.
         let Name { protocol, variant, .. } = Name::of(&question.base);
         let missing =
-            Release::of(registry.model_of(protocol), variant).as_ref().map(Release::missing_bounds).unwrap_or_default();
+            Release::of(registry.model_of(protocol), variant).as_ref().map_or_default(Release::missing_bounds);
         question.bounds.splice(..0, missing);
         Ok(Self {
             label: Label::of(design),

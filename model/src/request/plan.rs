@@ -169,7 +169,7 @@ impl Request<'_> {
 
 /// The baseline of a question with a rule, within the same bounds. It keeps the settings if the bounds need them.
 fn baseline(OwnCheck { given, config, story, .. }: &OwnCheck, registry: &Registry) -> Option<ResolvedConfig> {
-    let without = Some(baseline_of(given, config)).filter(|_| !config.changed_rules.is_empty())?;
+    let without = (!config.changed_rules.is_empty()).then(|| baseline_of(given, config))?;
     let questions = [without.clone(), Question { bounds: given.bounds.clone(), ..without }].into_iter();
     let mut questions =
         questions.map(|question| story.as_ref().map(|story| story.in_bounds(&question)).unwrap_or(question));

@@ -81,7 +81,7 @@ pub(crate) fn read(path: &Path) -> Result<ConfigFile, CliError> {
         if let Some(advice) = advice::for_file(path, &text) {
             return CliError::Invalid(format!("{}: {advice}", path.display()));
         }
-        let place = error.place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default();
+        let place = error.place.map_or_default(|place| format!(":{}:{}", place.line, place.column));
         CliError::Invalid(format!("{}{place}: {}", path.display(), error.message))
     })
 }

@@ -51,7 +51,7 @@ pub(crate) fn design(
 /// The rules of a question, without those that only repeat its variant's, as a printed file does.
 pub(crate) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, String)> {
     let start = registry.configure(&Question { base: given.base.clone(), ..Question::default() });
-    let start = start.map(|config| config.rules).unwrap_or_default();
+    let start = start.map_or_default(|config| config.rules);
     let repeats =
         |(name, value): &&(String, String)| start.iter().any(|rule| rule.is_named(name) && text(&rule.value) == *value);
     last_values(&given.rules).filter(|pair| !repeats(pair)).cloned().collect()

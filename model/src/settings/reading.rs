@@ -286,7 +286,7 @@ fn unreadable(place: &str, setting: &Setting, key: &str, pair: &Pair, allowed: &
     let hint = match pair.origin {
         Origin::Joined => "; the backslash at the end of the line joins the next line to it".to_owned(),
         _ if pair.value.contains('#') => "; a comment must have its own line".to_owned(),
-        _ => properties::first_invisible(&pair.value).map(|name| format!("; the value has {name}")).unwrap_or_default(),
+        _ => properties::first_invisible(&pair.value).map_or_default(|name| format!("; the value has {name}")),
     };
     format!("{place}: cannot read the value{value} of {key}; allowed: {allowed}{hint}")
 }

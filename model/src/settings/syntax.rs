@@ -298,8 +298,7 @@ fn heading(text: &str, line: usize) -> Option<Section> {
         }
         let unlisted =
             column("PartitionCount:").and_then(|count| count.parse().ok()).filter(|count| *count > 1).unwrap_or(0);
-        let configs =
-            text.split_once("Configs:").map(|(_, list)| listed(list, line, Origin::Merged)).unwrap_or_default();
+        let configs = text.split_once("Configs:").map_or_default(|(_, list)| listed(list, line, Origin::Merged));
         let pairs = column("ReplicationFactor:").map(factor).into_iter().chain(configs).collect();
         return Some(Section { owner: Owner::Topic(name, Listing::Merged { unlisted }), pairs });
     }

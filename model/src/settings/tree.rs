@@ -62,7 +62,7 @@ fn parse(text: &str) -> Result<Vec<Rc<Node>>, usize> {
             Event::SequenceEnd | Event::MappingEnd => {
                 let (line, anchor, is_tagged, children) = open.pop().expect("the parser pairs starts and ends");
                 let height = 1 + children.iter().map(|child| child.height).max().unwrap_or(0);
-                let pairs = children.chunks_exact(2).map(|pair| (Rc::clone(&pair[0]), Rc::clone(&pair[1])));
+                let pairs = children.as_chunks().0.iter().map(|[key, value]| (Rc::clone(key), Rc::clone(value)));
                 let content =
                     if event == Event::MappingEnd { Content::Map(pairs.collect()) } else { Content::List(children) };
                 (Rc::new(Node { line, content, height, is_tagged }), anchor)

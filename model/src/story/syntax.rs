@@ -235,7 +235,7 @@ impl Vocabulary {
             let free = known.takes.iter().zip(&mut arguments).filter(|(_, slot)| slot.is_empty());
             let mut named = free.filter(|((own, _), _)| name.is_none_or(|name| is_spelling(own, name)));
             let Some((word, slot)) = named.find_map(|((_, words), slot)| Some((words.find(&value)?, slot))) else {
-                let name = name.map(|name| format!("{name}: ")).unwrap_or_default();
+                let name = name.map_or_default(|name| format!("{name}: "));
                 return Err(format!("`{name}{value:.40}` does not fit. {}", self.usage(verb)));
             };
             *slot = word;

@@ -54,7 +54,7 @@ impl Role {
     }
 
     pub(crate) fn start(&self) -> Running {
-        let panics = self.panics_at.map(|sum| sum.to_string()).unwrap_or_default();
+        let panics = self.panics_at.map_or_default(|sum| sum.to_string());
         let mut command = Command::new(std::env::current_exe().expect("this program"));
         Running::of(
             command

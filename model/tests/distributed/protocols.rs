@@ -17,7 +17,7 @@ use crate::children::{Running, hosts_file};
 /// The largest configuration that the test build runs, in states.
 const LARGEST: u64 = 1_000;
 /// How long one protocol may take.
-const LIMIT: Duration = Duration::from_secs(900);
+const LIMIT: Duration = Duration::from_mins(15);
 
 fn release_program() -> Option<OsString> {
     std::env::var_os("FENCEPOST_MODEL")

@@ -111,7 +111,7 @@ fn a_fix_keeps_the_bounds_and_the_full_name_keeps_the_fix() {
     };
     for bug in &release_table().bugs {
         let Some([bounds, _]) = &bug.shown_by else { continue };
-        let mutant = bug.mutant.as_ref().map(|mutant| format!("+{mutant}")).unwrap_or_default();
+        let mutant = bug.mutant.as_ref().map_or_default(|mutant| format!("+{mutant}"));
         for (mutant, state) in [(mutant.as_str(), "applied"), ("", "undone")] {
             let start = format!("{}/latest{mutant}/{bounds}", bug.protocol);
             let changed = build(&format!("{start}:rule.{}={state}", bug.id));

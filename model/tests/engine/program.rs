@@ -53,7 +53,7 @@ fn every_help_example_runs() {
         ] {
             std::fs::write(folder.0.path().join(name), text).expect("written");
         }
-        let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+        let help = command.get_after_help().map_or_default(ToString::to_string);
         for line in help.lines().filter_map(|line| line.strip_prefix("  fencepost-model ")) {
             // Run only the part of the example before any pipe, because the program after it is not built with this
             // crate.

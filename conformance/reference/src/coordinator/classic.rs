@@ -63,7 +63,7 @@ pub(crate) fn join(
         _ => {}
     }
 
-    let before = draft.member(&member_id).map(Member::metadata_or_default).unwrap_or_default();
+    let before = draft.member(&member_id).map_or_default(Member::metadata_or_default);
     let metadata = ConsumerGroupMemberMetadataValue {
         instance_id: request.instance_id.as_ref().map(|id| id.as_str().to_owned()).or(before.instance_id),
         subscribed_topic_names: request.topics.iter().map(|name| name.as_str().to_owned()).collect(),

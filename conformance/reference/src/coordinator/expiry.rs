@@ -84,8 +84,7 @@ impl Coordinator {
         // The subscriptions of a classic group are opaque, so its members may need any offset.
         for group_id in self.state.offsets.groups().filter(|group_id| !self.classic.has_members(group_id)) {
             let group = self.state.groups.get(group_id);
-            let subscribed =
-                group.map(crate::coordinator::group::ConsumerGroup::all_subscribed_names).unwrap_or_default();
+            let subscribed = group.map_or_default(crate::coordinator::group::ConsumerGroup::all_subscribed_names);
             for (partition, stored) in self.state.offsets.committed(group_id) {
                 let value = &stored.value;
                 let due_ms = if value.expire_timestamp_ms >= 0 {

@@ -225,8 +225,7 @@ fn reconciled(
         return Ok(before.clone());
     }
     let empty = BTreeSet::new();
-    let subscribed =
-        group.members.get(member_id).map(|member| group.subscribed_ids(member, context.topics)).unwrap_or_default();
+    let subscribed = group.members.get(member_id).map_or_default(|member| group.subscribed_ids(member, context.topics));
     // Mutant: `PendingIsFree` grants a partition before its owner has revoked it.
     let inputs = Inputs {
         target_epoch,

@@ -160,7 +160,6 @@ impl Log {
     }
 
     /// The segments, in offset order.
-    #[must_use]
     pub fn segments(&self) -> impl DoubleEndedIterator<Item = &Segment> {
         self.segments.values()
     }
@@ -172,7 +171,6 @@ impl Log {
     }
 
     /// The segments that overlap `[from, to)`. The first one may start below `from`.
-    #[must_use]
     pub(crate) fn segments_between(&self, from: Offset, to: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
         let first = self.segments.range(..=from).next_back().map_or(from, |(base, _)| *base);
         let range = if from < to { first..to } else { first..first };
@@ -180,7 +178,6 @@ impl Log {
     }
 
     /// The inactive segments, starting with the one that contains `from` (`UnifiedLog#nonActiveLogSegmentsFrom`).
-    #[must_use]
     pub(crate) fn closed_segments_from(&self, from: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
         self.segments_between(from, self.active_base())
     }

@@ -47,7 +47,7 @@ const INLINE_BYTES: usize = 16;
 pub struct ExactOffsetMap {
     capacity: usize,
     /// Short keys are stored in the table itself, which avoids a pointer dereference per lookup.
-    offsets: HashMap<SmallVec<[u8; INLINE_BYTES]>, Offset>,
+    offsets: HashMap<SmallVec<u8, INLINE_BYTES>, Offset>,
 }
 
 impl ExactOffsetMap {
@@ -79,7 +79,7 @@ impl OffsetMap for ExactOffsetMap {
             *known = offset;
             return;
         }
-        self.offsets.insert(SmallVec::from_slice(key), offset);
+        self.offsets.insert(SmallVec::from(key), offset);
     }
 
     fn clear(&mut self) {

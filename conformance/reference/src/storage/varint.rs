@@ -143,7 +143,7 @@ pub(crate) const fn varint_bytes(number: i32) -> usize {
 /// The number of bytes that [`put_varlong`] would append.
 #[must_use]
 pub(crate) const fn varlong_bytes(number: i64) -> usize {
-    let bits = u64::BITS - zig_zag(number).leading_zeros();
+    let bits = zig_zag(number).bit_width();
     if bits == 0 { 1 } else { bits.div_ceil(7) as usize }
 }
 

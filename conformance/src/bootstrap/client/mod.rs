@@ -161,7 +161,7 @@ impl Client {
     }
 
     pub(super) fn invalid_versions(&self) -> BTreeSet<(i16, i16)> {
-        self.invalid.as_ref().map(|invalid| lock(invalid).clone()).unwrap_or_default()
+        self.invalid.as_ref().map_or_default(|invalid| lock(invalid).clone())
     }
 
     /// One sentence per API that had an invalid response.

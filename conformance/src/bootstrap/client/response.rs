@@ -31,7 +31,7 @@ impl Exchange {
 
     /// The broker's error message after a colon, or nothing.
     pub(crate) fn message_suffix(&self) -> String {
-        self.message.as_ref().map(|text| format!(": {text}")).unwrap_or_default()
+        self.message.as_ref().map_or_default(|text| format!(": {text}"))
     }
 
     /// Makes another thread's request the calling thread's last one.

@@ -50,7 +50,7 @@ pub(super) fn list(partitions: &Partitions) -> String {
 }
 
 fn describe_call(call: &Call) -> (&'static str, String) {
-    let owned = call.owned().map(|owned| format!(", owns {}", list(&owned))).unwrap_or_default();
+    let owned = call.owned().map_or_default(|owned| format!(", owns {}", list(&owned)));
     match call {
         Call::FindCoordinator => ("FindCoordinator", String::new()),
         Call::Heartbeat(request) => ("ConsumerGroupHeartbeat", format!(" (epoch {}{owned})", request.member_epoch)),

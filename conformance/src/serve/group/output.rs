@@ -9,7 +9,7 @@ use crate::targets::FaultKind;
 impl Stage {
     /// Takes the program's output, and plays the steps that have become possible.
     pub(super) fn catch_up(&mut self) {
-        let lines = self.application.as_mut().map(Application::take_lines).unwrap_or_default();
+        let lines = self.application.as_mut().map_or_default(Application::take_lines);
         self.is_pool |= lines.iter().filter(|line| matches!(line, Line::Read { .. })).count() > 1;
         for line in lines {
             if self.end.is_some() {
@@ -76,7 +76,7 @@ impl Stage {
 
     /// Lets the application finish the records that it is kept busy with.
     pub(super) fn resume(&mut self) {
-        for (partition, offset) in self.application.as_mut().map(Application::resume).unwrap_or_default() {
+        for (partition, offset) in self.application.as_mut().map_or_default(Application::resume) {
             self.ledger(partition).answer(offset, true);
         }
     }

@@ -311,7 +311,7 @@ impl Stage {
         self.reported = call.owned().unwrap_or_else(|| self.reported.clone());
         self.relies_on_member_id = call.is_heartbeat();
         let client = if call.is_leave() { None } else { self.group.client() };
-        let (assigned, pending) = client.map(|client| (client.assigned, client.pending)).unwrap_or_default();
+        let (assigned, pending) = client.map_or_default(|client| (client.assigned, client.pending));
         // On a loaded machine, the poll interval can expire before the application has printed its record.
         let is_closing = self.application.as_ref().is_some_and(|it| it.is_closing);
         let owns_some = self.ledgers.values().any(|ledger| !ledger.is_released());
@@ -372,7 +372,7 @@ impl Stage {
     pub(super) fn deliver(&mut self, call: &Call, traits: &Traits, reply: &Reply) {
         self.tenure.deliver(call, reply);
         if let Some(assigned) = reply.assignment() {
-            let current = self.group.client().map(|client| client.assigned).unwrap_or_default();
+            let current = self.group.client().map_or_default(|client| client.assigned);
             for (_, ledger) in
                 self.ledgers.iter_mut().filter(|(one, _)| !assigned.contains(one) && !current.contains(one))
             {

@@ -79,7 +79,7 @@ impl Timeline {
 
     /// Adds a note for each lane whose status changes in this step.
     fn note_statuses(&self, out: &mut String, step: usize) {
-        let before = step.checked_sub(1).map(|step| self.statuses(step)).unwrap_or_default();
+        let before = step.checked_sub(1).map_or_default(|step| self.statuses(step));
         for (lane, status) in self.statuses(step).into_iter().enumerate() {
             if status != before.get(lane).copied().unwrap_or_default() {
                 let _ = writeln!(out, "    Note over p{lane}: {}", <&str>::from(status));

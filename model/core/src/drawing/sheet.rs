@@ -164,7 +164,7 @@ impl Timeline {
         let twin = compared.map(|other| &other.frames[step].scene);
         let fresh = frame.violations.iter().filter(|violation| violation.since == step);
         let violation = fresh.min_by_key(|violation| violation.id != focus);
-        let (harm, absent) = (violation.map(|one| self.culprits(step, one)).unwrap_or_default(), Row::default());
+        let (harm, absent) = (violation.map_or_default(|one| self.culprits(step, one)), Row::default());
         let rows = frame.scene.rows.iter().map(|row| {
             let (before, other) = (before.row(&row.name), twin.map(|twin| twin.row(&row.name).unwrap_or(&absent)));
             let place = places.iter().position(|name| *name == row.name).expect("every row has a place");
@@ -274,7 +274,7 @@ impl Context<'_> {
         };
         Slot {
             text: cell.map(|cell| cell.text.clone()),
-            notes: cell.map(|cell| cell.notes.clone()).unwrap_or_default(),
+            notes: cell.map_or_default(|cell| cell.notes.clone()),
             colour: cell.map_or(0, |cell| cell.colour),
             is_removed: cell.is_some_and(|cell| cell.removed),
             is_changed: cell != self.before.cell(column),

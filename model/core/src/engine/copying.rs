@@ -1,15 +1,19 @@
 //! Fast copies of states with lists. A search copies a state at every step, but `SmallVec::clone` goes item by item, and a
 //! derived `clone_from` reuses nothing.
 
-use smallvec::{Array, SmallVec};
+use smallvec::SmallVec;
 
 #[inline]
-pub(crate) fn copied<A: Array<Item: Copy>>(items: &SmallVec<A>) -> SmallVec<A> {
-    if items.is_empty() { SmallVec::new() } else { SmallVec::from_slice(items) }
+pub(crate) fn copied<T: Copy, const N: usize>(items: &[T]) -> SmallVec<T, N> {
+    let mut copy = SmallVec::new();
+    if !items.is_empty() {
+        copy.extend_from_slice_copy(items);
+    }
+    copy
 }
 
 #[inline]
-pub(crate) fn overwrite<A: Array<Item: Copy>>(list: &mut SmallVec<A>, items: &[A::Item]) {
+pub(crate) fn overwrite<T: Copy, const N: usize>(list: &mut SmallVec<T, N>, items: &[T]) {
     let old = list.as_mut_slice();
     if old.len() != items.len() {
         resize_to(list, items);
@@ -20,8 +24,9 @@ pub(crate) fn overwrite<A: Array<Item: Copy>>(list: &mut SmallVec<A>, items: &[A
 
 /// A step changes few lists, so this is the rare case.
 #[inline(never)]
-fn resize_to<A: Array<Item: Copy>>(list: &mut SmallVec<A>, items: &[A::Item]) {
-    *list = SmallVec::from_slice(items);
+fn resize_to<T: Copy, const N: usize>(list: &mut SmallVec<T, N>, items: &[T]) {
+    list.clear();
+    list.extend_from_slice_copy(items);
 }
 
 /// Implements `Clone` for a struct. Its `SmallVec`s come after `lists`. A missing field does not compile.

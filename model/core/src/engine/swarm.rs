@@ -85,7 +85,7 @@ impl<T> Weights<T> {
         if let Some(at) = random.choose(self.drawn.len()) {
             self.drawn[at].1 = self.draw(&self.drawn[at].0, random);
         }
-        let positions: SmallVec<[usize; 32]> = kinds.map(|kind| self.position(kind, random)).collect();
+        let positions: SmallVec<usize, 32> = kinds.map(|kind| self.position(kind, random)).collect();
         let mut point = random.choose(positions.iter().map(|at| self.drawn[*at].1).sum())?;
         let index =
             positions.iter().position(|at| point.checked_sub(self.drawn[*at].1).map(|rest| point = rest).is_none())?;

@@ -14,7 +14,7 @@ use super::world::{ActionOf, World, WorldState};
 pub struct Move {
     pub verb: &'static str,
     /// One word per argument of the verb. Several words for the same value are separated by `|`.
-    pub arguments: SmallVec<[&'static str; 4]>,
+    pub arguments: SmallVec<&'static str, 4>,
     /// The node that takes the step.
     pub at: &'static str,
     /// The node whose message it handles, or nothing.
@@ -43,7 +43,7 @@ pub(crate) enum Deviation {
 
 impl Move {
     pub(crate) fn event(at: &'static str, verb: &'static str, arguments: &[&'static str]) -> Self {
-        let arguments = SmallVec::from_slice(arguments);
+        let arguments = SmallVec::from(arguments);
         let (is_routine, is_blocked, idle, effect, rivals, deviation) = Default::default();
         Self { verb, arguments, at, from: "", is_routine, is_blocked, idle, effect, rivals, deviation }
     }

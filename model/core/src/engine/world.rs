@@ -28,6 +28,7 @@ use stateright::actor::{Actor, Command, Id, Out};
 use stateright::{Model, Path, Property};
 
 use crate::engine::condition::observation;
+use crate::engine::copying::copied;
 use crate::engine::copying::overwrite;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 
@@ -58,7 +59,7 @@ pub struct Envelope<M> {
 }
 
 /// The messages in flight. They are sorted, so equal messages are adjacent.
-pub type Network<M> = SmallVec<[Envelope<M>; 6]>;
+pub type Network<M> = SmallVec<Envelope<M>, 6>;
 
 /// The state of the whole system: all actors and the network.
 #[derive(Serialize, Deserialize)]
@@ -74,7 +75,7 @@ pub struct WorldState<P: Protocol> {
 
 impl<P: Protocol> Clone for WorldState<P> {
     fn clone(&self) -> Self {
-        Self { actors: self.actors.clone(), network: Network::from_slice(&self.network), violated: self.violated }
+        Self { actors: self.actors.clone(), network: copied(&self.network), violated: self.violated }
     }
 
     #[inline]

@@ -29,7 +29,7 @@ impl<'a> Name<'a> {
 
 impl fmt::Display for Name<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mutant = self.mutant.map(|mutant| format!("+{mutant}")).unwrap_or_default();
+        let mutant = self.mutant.map_or_default(|mutant| format!("+{mutant}"));
         write!(formatter, "{}/{}{mutant}/{}", self.protocol, self.variant, self.bounds)
     }
 }

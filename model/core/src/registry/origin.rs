@@ -35,7 +35,7 @@ impl<P: Tunable> Origin<P> {
         let mutant = name.mutant.map_or(Ok(tables.mutants[0].0), |mutant| tables.mutant(mutant))?;
         let template = tables.template(Name { variant: design.variant, ..name })?;
         let (mut bounds, release) = (tables.templates[template].protocol.bounds(), Release::new(P::NAME, &design));
-        let missing = release.as_ref().map(Release::missing_bounds).unwrap_or_default();
+        let missing = release.as_ref().map_or_default(Release::missing_bounds);
         apply_bounds(base, &missing, &mut P::keys(&mut bounds), &[])?;
         let described = about(P::keys(&mut bounds));
         Ok(Self { design, release, variant, mutant, template, bounds, described })

@@ -30,7 +30,7 @@ pub(super) struct RuleSet<P: Tunable> {
     pub(super) as_variant: Naming,
     /// Its name as a change of its release, if it has one.
     pub(super) as_release: Option<Naming>,
-    /// See the fields of [`ResolvedConfig`](super::custom::ResolvedConfig).
+    /// See the fields of [`ResolvedConfig`](super::config::ResolvedConfig).
     pub(super) changed_rules: Vec<(String, String)>,
     pub(super) notes: Vec<String>,
     pub(super) warnings: Vec<String>,

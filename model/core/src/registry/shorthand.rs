@@ -25,7 +25,7 @@ pub struct Expanded {
     pub globs: Vec<String>,
     /// Configurations of a release, which are not registered.
     pub names: Vec<String>,
-    /// See [`ResolvedConfig::assumptions`](super::custom::ResolvedConfig::assumptions).
+    /// See [`ResolvedConfig::assumptions`](super::config::ResolvedConfig::assumptions).
     pub assumptions: Vec<String>,
 }
 

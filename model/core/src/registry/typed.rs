@@ -333,7 +333,7 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn event_names(&self) -> Vec<String> {
-        self.0.protocol.events().map(|events| events.names(&self.0.protocol)).unwrap_or_default()
+        self.0.protocol.events().map_or_default(|events| events.names(&self.0.protocol))
     }
 
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {

@@ -86,13 +86,8 @@ impl<'a> Filled<'a> {
             }
             None => part.to_owned(),
         };
-        let sizes = || {
-            first_of(
-                &runs[0].instance.observed().map(|seen| tried(config, &seen)).unwrap_or_default(),
-                6,
-                "other faults",
-            )
-        };
+        let sizes =
+            || first_of(&runs[0].instance.observed().map_or_default(|seen| tried(config, &seen)), 6, "other faults");
         let bounds =
             self.table.wording.map_or_else(|| sizes().join(", "), |one| one.bounds.split('{').map(counted).collect());
         let changes = flags(self.table.changes.as_ref()).replace(" --set", "");
@@ -352,7 +347,7 @@ impl<'a> Compared<'a> {
             out += &hanging("      ", &format!("Our analysis: {flaw}"));
             first = first.or_else(|| run.violation(property).map(|_| format!("{name}{}", flags(changes.as_ref()))));
         }
-        out + &first.map(|name| format!("To see one: {} show {name}\n", program())).unwrap_or_default()
+        out + &first.map_or_default(|name| format!("To see one: {} show {name}\n", program()))
     }
 }
 

@@ -93,8 +93,7 @@ impl Totals {
     pub(super) fn text(&self) -> String {
         let Self { fixed, left, broken, undecided, causes } = self;
         let undecided = if *undecided == 0 { String::new() } else { format!(", {undecided} undecided") };
-        let cause =
-            causes.first().filter(|_| causes.len() == 1).map(|cause| format!(" to {cause}")).unwrap_or_default();
+        let cause = causes.first().filter(|_| causes.len() == 1).map_or_default(|cause| format!(" to {cause}"));
         format!(
             "{fixed} {} fixed, {left} left{cause}, {broken} broken{undecided}",
             if *fixed == 1 { "property" } else { "properties" }

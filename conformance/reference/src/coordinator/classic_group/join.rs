@@ -214,7 +214,7 @@ impl Group {
         let choices = self.members.values().filter_map(|it| it.protocols.iter().find(|it| self.all_support(&it.name)));
         let votes: Vec<&String> = choices.map(|protocol| &protocol.name).collect();
         let winner = votes.iter().max_by_key(|name| votes.iter().filter(|vote| vote == name).count());
-        winner.map(|name| (*name).clone()).unwrap_or_default()
+        winner.map_or_default(|name| (*name).clone())
     }
 
     fn joined(&self, member_id: &MemberId) -> Joined {
@@ -222,7 +222,7 @@ impl Group {
         let members = self.members.iter().map(|(id, member)| JoinedMember {
             member_id: id.clone(),
             instance_id: member.instance_id.clone(),
-            metadata: member.subscription(&self.protocol_name).map(|it| it.metadata.clone()).unwrap_or_default(),
+            metadata: member.subscription(&self.protocol_name).map_or_default(|it| it.metadata.clone()),
         });
         Joined {
             member_id: member_id.clone(),

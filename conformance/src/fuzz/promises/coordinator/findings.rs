@@ -80,7 +80,7 @@ impl Group<'_> {
         let (name, member) = (commit.member, &self.members[&commit.member]);
         let is_current = member.known.is_member && member.known.epoch == commit.epoch;
         let finding = member.excuses.get(&partition).copied().filter(|_| is_current);
-        let known = finding.map(|finding| format!(", as in Kafka's {finding}")).unwrap_or_default();
+        let known = finding.map_or_default(|finding| format!(", as in Kafka's {finding}"));
         let accepted = format!("{name}'s commit for {} is accepted", partition.name());
         self.known_breach(
             FORMER_OWNER_REFUSED,

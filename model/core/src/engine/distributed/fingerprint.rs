@@ -4,10 +4,12 @@
 //! states therefore have equal bytes, and the fingerprint is their XXH3 hash. 64 bits are enough for a few hundred
 //! million states, and `--exact` uses 128.
 
+use std::convert::Infallible;
 use std::fmt;
 use std::hash::Hash;
 
 use postcard::ser_flavors::Flavor;
+use postcard::{BufferFull, SerializerError};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use twox_hash::{XxHash3_64, XxHash3_128};
@@ -120,7 +122,7 @@ impl Encoder {
         let length = loop {
             match postcard::serialize_with_flavor(state, Into { buffer: &mut self.0, at: 0 }) {
                 Ok(length) => break length,
-                Err(postcard::Error::SerializeBufferFull) => self.0.resize(2 * self.0.len(), 0),
+                Err(SerializerError::PushError(BufferFull)) => self.0.resize(2 * self.0.len(), 0),
                 Err(error) => return Err(format!("a state can't be encoded: {error}")),
             }
         };
@@ -136,26 +138,28 @@ struct Into<'a> {
 
 impl Flavor for Into<'_> {
     type Output = usize;
+    type PushError = BufferFull;
+    type FinalizeError = Infallible;
 
     #[inline]
-    fn try_extend(&mut self, data: &[u8]) -> postcard::Result<()> {
+    fn try_extend(&mut self, data: &[u8]) -> Result<(), BufferFull> {
         if let [one] = data {
             return self.try_push(*one);
         }
         let room = self.buffer.get_mut(self.at..self.at + data.len());
-        room.ok_or(postcard::Error::SerializeBufferFull)?.copy_from_slice(data);
+        room.ok_or(BufferFull)?.copy_from_slice(data);
         self.at += data.len();
         Ok(())
     }
 
     #[inline]
-    fn try_push(&mut self, data: u8) -> postcard::Result<()> {
-        *self.buffer.get_mut(self.at).ok_or(postcard::Error::SerializeBufferFull)? = data;
+    fn try_push(&mut self, data: u8) -> Result<(), BufferFull> {
+        *self.buffer.get_mut(self.at).ok_or(BufferFull)? = data;
         self.at += 1;
         Ok(())
     }
 
-    fn finalize(self) -> postcard::Result<usize> {
+    fn finalize(self) -> Result<usize, Infallible> {
         Ok(self.at)
     }
 }
@@ -197,7 +201,7 @@ mod tests {
         for length in [0, 1, ROOM - 2, ROOM, 5 * ROOM] {
             let state: Vec<u16> = (0..length).map(|at| u16::try_from(at % 300).expect("small")).collect();
             let bytes = encoder.encode(&state).expect("encoded");
-            assert_eq!(bytes, postcard::to_stdvec(&state).expect("encoded"));
+            assert_eq!(bytes, postcard::to_vec(&state).expect("encoded"));
             assert_eq!(decode::<Vec<u16>>(bytes), Ok(state));
         }
     }

@@ -47,11 +47,10 @@ pub(super) enum Received {
 
 /// Sends a length-prefixed message to a peer.
 pub(super) fn send(stream: &mut TcpStream, message: &Message) -> io::Result<()> {
-    let mut bytes = postcard::to_stdvec(message).map_err(io::Error::other)?;
+    let mut bytes = postcard::to_vec(message).map_err(io::Error::other)?;
     // Only an error text can be this long. Send a fixed text instead, so that the peer still stops.
     if bytes.len() > MAX_MESSAGE_BYTES {
-        bytes =
-            postcard::to_stdvec(&Message::Fault("a fault too long to tell".to_owned())).map_err(io::Error::other)?;
+        bytes = postcard::to_vec(&Message::Fault("a fault too long to tell".to_owned())).map_err(io::Error::other)?;
     }
     let length = u16::try_from(bytes.len()).unwrap_or(u16::MAX).to_le_bytes();
     stream.write_all(&[&length, bytes.as_slice()].concat())

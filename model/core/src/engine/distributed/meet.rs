@@ -240,7 +240,7 @@ impl Meeting<'_> {
             bytes.extend_from_slice(part);
         };
         put(self.version.as_bytes());
-        put(&postcard::to_stdvec(&hello).map_err(io::Error::other)?);
+        put(&postcard::to_vec(&hello).map_err(io::Error::other)?);
         stream.write_all(&bytes)
     }
 

@@ -137,9 +137,10 @@ pub(crate) fn united(worker: &mut Worker, bits: u64, live: &Live) -> Result<u64,
 
 /// Broadcasts one value from each worker, and returns the values in the order of the workers.
 fn gather<D: Serialize + DeserializeOwned>(worker: &mut Worker, value: &D, live: &Live) -> Result<Vec<D>, Stopped> {
-    let broken = |error| live.broken(format!("the workers' results cannot be exchanged: {error}"));
-    let values = gather_bytes(worker, postcard::to_stdvec(value).map_err(broken)?, live)?;
-    values.iter().map(|bytes| postcard::from_bytes(bytes).map_err(broken)).collect()
+    let broken =
+        |error: &dyn std::fmt::Display| live.broken(format!("the workers' results cannot be exchanged: {error}"));
+    let values = gather_bytes(worker, postcard::to_vec(value).map_err(|error| broken(&error))?, live)?;
+    values.iter().map(|bytes| postcard::from_bytes(bytes).map_err(|error| broken(&error))).collect()
 }
 
 /// This uses one of timely's channels directly, because a dataflow's operators take long to compile.

@@ -22,7 +22,7 @@ pub(crate) trait Encodable: Protocol {
 const INLINE_BYTES: usize = 120;
 const MOST_BYTES: usize = 1024;
 
-type Node = SmallVec<[u8; INLINE_BYTES]>;
+type Node = SmallVec<u8, INLINE_BYTES>;
 
 /// The unused part of a buffer.
 pub(crate) struct Writer<'a>(&'a mut [u8]);
@@ -55,10 +55,10 @@ impl Reader<'_> {
     }
 
     #[inline]
-    pub(crate) fn take_list<A: smallvec::Array, const N: usize>(
+    pub(crate) fn take_list<T, const INLINE: usize, const N: usize>(
         &mut self,
-        list: &mut SmallVec<A>,
-        decode: impl Fn([u8; N]) -> A::Item,
+        list: &mut SmallVec<T, INLINE>,
+        decode: impl Fn([u8; N]) -> T,
     ) {
         let [length] = self.take();
         list.clear();
@@ -75,8 +75,8 @@ fn encode<P: Encodable>(state: &WorldState<P>, buffer: &mut [u8; MOST_BYTES]) ->
     let length = MOST_BYTES - writer.0.len();
     match buffer.first_chunk() {
         // A copy of a fixed length needs no branch.
-        Some(bytes) if length <= INLINE_BYTES => Node::from_buf_and_len(*bytes, length),
-        _ => Node::from_slice(&buffer[..length]),
+        Some(bytes) if length <= INLINE_BYTES => Node::inline_with_length(*bytes, length),
+        _ => Node::from(&buffer[..length]),
     }
 }
 

@@ -150,7 +150,7 @@ impl Shard {
         let larger =
             segments(if old >= 16 && old.is_power_of_two() { old + old / 2 } else { (old + 1).next_power_of_two() });
         for segment in std::mem::replace(&mut self.segments, larger) {
-            for bucket in segment.iter() {
+            for bucket in &segment {
                 for key in &bucket.0[..bucket.used()] {
                     place::<false>(&mut self.segments, *key);
                 }

@@ -33,9 +33,9 @@ impl Local {
 #[derive(Default)]
 pub(super) struct Parts {
     /// Each actor's state, indexed by the actor's level in the decision diagram. A channel has [`Local::NONE`].
-    pub(super) locals: SmallVec<[Local; 8]>,
+    pub(super) locals: SmallVec<Local, 8>,
     /// The messages in flight, each as the number of the event that delivers it.
-    pub(super) messages: SmallVec<[u32; 16]>,
+    pub(super) messages: SmallVec<u32, 16>,
     pub(super) violated: u32,
 }
 

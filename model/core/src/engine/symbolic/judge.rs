@@ -88,7 +88,7 @@ impl Views {
 type Group = (usize, usize, u16);
 
 /// Returns the timers and messages in `value` (one actor's state and messages) whose steps belong to `wanted`.
-fn events(values: &Values, value: u32, wanted: Group) -> SmallVec<[u32; 2]> {
+fn events(values: &Values, value: u32, wanted: Group) -> SmallVec<u32, 2> {
     let all = values.timers(value).iter().chain(values.list(values.mail(value))).copied();
     let events = values.actors.events();
     all.filter(|event| group(events[*event as usize]) == wanted).collect()

@@ -65,7 +65,7 @@ pub(super) struct Values {
     /// that from the processor's cache.
     filters: Vec<u32>,
     /// Sorted lists of messages.
-    lists: Numbered<SmallVec<[u32; 4]>>,
+    lists: Numbered<SmallVec<u32, 4>>,
     changes: Numbered<Change>,
     /// Linked lists of changes, one per level. Each entry is the change to one level, and the list for the levels below
     /// it.
@@ -169,7 +169,7 @@ impl Values {
     }
 
     /// Adds those of the list's messages to the set `messages` that go to an actor above `level`.
-    pub(super) fn add_upward(&self, list: u32, level: usize, messages: &mut SmallVec<[u32; 4]>) {
+    pub(super) fn add_upward(&self, list: u32, level: usize, messages: &mut SmallVec<u32, 4>) {
         if list != NOTHING {
             let events = self.actors.events();
             for event in self.list(list).iter().filter(|event| events[**event as usize].level < level) {
@@ -187,7 +187,7 @@ impl Values {
             return;
         }
         let (events, all) = (self.actors.events(), self.list(list).iter().copied());
-        let own: SmallVec<[u32; 16]> = all.filter(|event| events[*event as usize].level == level).collect();
+        let own: SmallVec<u32, 16> = all.filter(|event| events[*event as usize].level == level).collect();
         moves.extend(own.into_iter().map(|event| self.take(value, event)));
     }
 
@@ -195,7 +195,7 @@ impl Values {
         &self.lists[list as usize]
     }
 
-    pub(super) fn number_list(&mut self, mut messages: SmallVec<[u32; 4]>) -> u32 {
+    pub(super) fn number_list(&mut self, mut messages: SmallVec<u32, 4>) -> u32 {
         messages.sort_unstable();
         number(&mut self.lists, messages)
     }
@@ -295,11 +295,11 @@ impl Values {
         if let Some(known) = self.edited.get(change, mail) {
             return known;
         }
-        let mut messages = SmallVec::from_slice(self.list(mail));
+        let mut messages = SmallVec::from(self.list(mail));
         if taken != UNKNOWN {
             messages.remove(messages.binary_search(&taken).expect("the message is in flight"));
         }
-        messages.extend_from_slice(self.list(added));
+        messages.extend_from_slice_copy(self.list(added));
         let result = self.number_list(messages);
         self.edited.put(change, mail, result)
     }
@@ -341,7 +341,7 @@ impl Values {
         if self.all[value as usize].moves.0 == UNKNOWN {
             let (level, start) = (self.level(value), narrow(self.moves.len()));
             let incoming = self.list(self.mail(value)).iter().filter(|event| self.actors.event(**event).level == level);
-            let mut events: SmallVec<[u32; 16]> = self.timers(value).iter().chain(incoming).copied().collect();
+            let mut events: SmallVec<u32, 16> = self.timers(value).iter().chain(incoming).copied().collect();
             events.dedup();
             for event in events {
                 let next = self.take(value, event);

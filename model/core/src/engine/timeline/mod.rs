@@ -209,7 +209,7 @@ impl Timeline {
     pub fn headline(&self, step: usize) -> String {
         let frame = &self.frames[step];
         let sent = frame.message.map(|index| self.messages[index].sent).filter(|sent| (1..step - 1).contains(sent));
-        frame.action.clone() + &sent.map(|sent| format!(", sent at step {sent}")).unwrap_or_default()
+        frame.action.clone() + &sent.map_or_default(|sent| format!(", sent at step {sent}"))
     }
 
     /// The messages that an actor sends by itself in this step. Its responses are shown when they arrive.
@@ -238,7 +238,7 @@ impl Timeline {
     pub(crate) fn statuses(&self, step: usize) -> Vec<Status> {
         let rows = &self.frames[step].scene.rows;
         let of = |lane: &String| rows.iter().rfind(|row| row.lane.as_ref().unwrap_or(&row.name) == lane);
-        self.lanes.iter().map(|lane| of(lane).map(|row| row.status).unwrap_or_default()).collect()
+        self.lanes.iter().map(|lane| of(lane).map_or_default(|row| row.status)).collect()
     }
 
     /// The first violation of the property with this id, or its outcome if the path goes on to show that.

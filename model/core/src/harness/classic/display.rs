@@ -65,7 +65,7 @@ fn client(consumer: &Consumer) -> String {
         Status::Standalone => return "outside the group".to_owned(),
     };
     let member = consumer.member.map_or_else(|| "no member id".to_owned(), |member| format!("member {member}"));
-    let generation = consumer.generation.map(|generation| format!(", generation {generation}")).unwrap_or_default();
+    let generation = consumer.generation.map_or_default(|generation| format!(", generation {generation}"));
     format!("{member}{generation}{status}")
 }
 
@@ -200,7 +200,7 @@ fn tell(
         && let [earlier, now] = [old, new].map(|group| group.offsets.committed[usize::from(at)])
         && earlier != now
     {
-        let replaced = earlier.map(|offset| format!(" It overwrites offset {offset}.")).unwrap_or_default();
+        let replaced = earlier.map_or_default(|offset| format!(" It overwrites offset {offset}."));
         let what = words(Partitions::one(at));
         let text = format!(
             "Offset {} ({}) takes effect, although {what} belongs to member {owner}.{replaced}",

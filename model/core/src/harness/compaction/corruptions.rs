@@ -161,7 +161,7 @@ fn a_followers_fetch_is_judged() {
 #[test]
 fn a_cleaned_segment_is_judged() {
     const RETENTION: &str = "delete-retention-honoured";
-    check::<Round, SmallVec<[Batch; 8]>>(
+    check::<Round, SmallVec<Batch, 8>>(
         "offsets=3:keys=2:rolls=3:producers=1",
         &[
             no_errors(),

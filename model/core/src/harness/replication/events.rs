@@ -120,6 +120,6 @@ impl Eventful for Replication {
 
     fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
         let last = if matches!(property, "P7a" | "P7c") { walk.last() } else { None };
-        last.map(|(state, _)| steps_to_rest(&World::new(self.clone()), state)).unwrap_or_default()
+        last.map_or_default(|(state, _)| steps_to_rest(&World::new(self.clone()), state))
     }
 }

@@ -34,7 +34,7 @@ pub struct Coordinator {
     pub(crate) phase: Phase,
     pub(crate) generation: u8,
     /// Sorted by id.
-    pub(crate) members: SmallVec<[Member; 4]>,
+    pub(crate) members: SmallVec<Member, 4>,
     /// The latest assignment, without the members that were removed since. It defines the owners for the properties.
     pub(crate) assignment: Assignment,
     pub(crate) offsets: Offsets,
@@ -51,14 +51,14 @@ pub enum Input {
 /// What the coordinator did with an input.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Effects {
-    pub responses: SmallVec<[(MemberId, Response); 4]>,
+    pub responses: SmallVec<(MemberId, Response), 4>,
     /// The error, if the input is a request that the coordinator rejected at once.
     pub error: Option<Error>,
     /// The partitions of an offset fetch that fail with `UNSTABLE_OFFSET_COMMIT`.
     pub unstable: Partitions,
     /// The offsets that a fetch returns for its other partitions.
     pub offsets: [Option<u8>; MAX_PARTITIONS],
-    pub(crate) labels: SmallVec<[Label; 8]>,
+    pub(crate) labels: SmallVec<Label, 8>,
 }
 
 impl Effects {

@@ -68,10 +68,10 @@ pub struct Broker {
     pub replicated: u8,
     /// The checkpoint file of two designs that KIP-534 rejected (`checkpoint-pair`, `checkpoint-list`). Each pair holds
     /// the first dirty offset after a past cleaning round, and that round's end time.
-    pub pairs: SmallVec<[(u8, u8); 2]>,
+    pub pairs: SmallVec<(u8, u8), 2>,
     /// The producer snapshots in offset order. Those at or below the log start offset are left out, because Kafka deletes
     /// them before it loads one.
-    pub snapshots: SmallVec<[Snapshot; 0]>,
+    pub snapshots: SmallVec<Snapshot, 0>,
     /// True if the cleaner has failed on this log since it started.
     pub(crate) has_failed: bool,
     /// The topic settings, client state and event counters.

@@ -151,7 +151,7 @@ impl Broker {
         let has_times = matches!(setting.rules.tombstones, HorizonRule::CheckpointPair | HorizonRule::CheckpointList);
         match if has_times { setting.rules.tombstones } else { setting.rules.markers } {
             HorizonRule::CheckpointPair => {
-                self.pairs = SmallVec::from_slice(&[(round.cleaned_to, round.now)]);
+                self.pairs = SmallVec::from([(round.cleaned_to, round.now)]);
             }
             HorizonRule::CheckpointList
                 if self.pairs.last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>

@@ -44,7 +44,7 @@ impl Broker {
             labels.mark(Label::ReadGap);
         }
         let aborted = isolation == Isolation::ReadCommitted && is_listed(&self.log, batch) && finds_entry(batch);
-        let records: SmallVec<[Record; 2]> = if batch.is_control() || aborted {
+        let records: SmallVec<Record, 2> = if batch.is_control() || aborted {
             SmallVec::new()
         } else {
             batch.records().filter(|(at, _)| batch.base + at >= from).map(|(_, record)| record).collect()

@@ -39,9 +39,9 @@ pub struct Pass<'a> {
 #[derive(Clone, Debug, Default)]
 pub struct Output {
     /// The retained batches, in offset order.
-    pub batches: SmallVec<[Batch; 8]>,
+    pub batches: SmallVec<Batch, 8>,
     /// The cleaned segment's transaction index.
-    pub entries: SmallVec<[Entry; 3]>,
+    pub entries: SmallVec<Entry, 3>,
     /// The cleaned segment's base offset, which is that of the first source segment.
     pub base: u8,
     /// The base offset of the segment that follows the group.
@@ -49,7 +49,7 @@ pub struct Output {
     /// The modification time of the last source segment.
     pub mtime: u8,
     /// The base offsets of the source segments.
-    pub sources: SmallVec<[u8; 6]>,
+    pub sources: SmallVec<u8, 6>,
     /// Ghost state: the properties that the rewrite violated, one bit each.
     pub wrong: u32,
     /// Ghost state: for each producer, the offset plus 1 of the last marker that was removed or emptied, or 0.
@@ -174,7 +174,7 @@ impl Pass<'_> {
         }
         // Mutant: `IndexNotCopied` leaves the cleaned segment without a transaction index.
         if !self.setting.bugs.has(Mutant::IndexNotCopied) && !entries.is_empty() {
-            output.entries.extend_from_slice(&entries);
+            output.entries.extend_from_slice_copy(&entries);
         }
     }
 
@@ -484,7 +484,7 @@ pub fn swap(log: &mut Log, output: &Output) {
         log.batches[at..at + old].copy_from_slice(&output.batches);
     } else {
         log.batches.drain(at..at + old);
-        log.batches.insert_from_slice(at, &output.batches);
+        log.batches.insert_from_slice_copy(at, &output.batches);
     }
     log.segments.retain(|segment| segment.base == output.base || !inside(segment.base));
     if let Some(segment) = log.segments.iter_mut().find(|segment| segment.base == output.base) {

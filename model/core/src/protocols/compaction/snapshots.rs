@@ -28,7 +28,7 @@ pub struct Snapshot {
 
 /// The snapshots that a reload works on, in offset order.
 #[derive(Debug, Default)]
-struct Snapshots(SmallVec<[Snapshot; 4]>);
+struct Snapshots(SmallVec<Snapshot, 4>);
 
 impl Snapshots {
     /// Takes a snapshot at `offset`, unless there is one that recent.
@@ -74,12 +74,12 @@ fn apply<'a>(setting: &Setting, log: &Log, batches: impl Iterator<Item = &'a Bat
 
 impl Broker {
     fn stored_snapshots(&self) -> Snapshots {
-        Snapshots(SmallVec::from_slice(&self.snapshots))
+        Snapshots(SmallVec::from(self.snapshots.as_slice()))
     }
 
     /// Stores the snapshots. Like Kafka's files, they omit the transactions whose marker is not replicated yet.
     fn store(&mut self, snapshots: &Snapshots) {
-        self.snapshots = SmallVec::from_slice(&snapshots.0);
+        self.snapshots = SmallVec::from(snapshots.0.as_slice());
         for producer in self.snapshots.iter_mut().flat_map(|snapshot| &mut snapshot.producers) {
             *producer = if producer.exists && producer.epoch != NONE {
                 Producer { undecided: NONE, ..*producer }

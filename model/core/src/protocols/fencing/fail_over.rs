@@ -29,7 +29,7 @@ pub struct Held {
     /// The coordinator's state as of the high watermark.
     pub replicated: Coordinator,
     /// The waiting responses in order, each with the index of its recipient.
-    pub answers: SmallVec<[(u8, Msg); 4]>,
+    pub answers: SmallVec<(u8, Msg), 4>,
 }
 
 impl Held {

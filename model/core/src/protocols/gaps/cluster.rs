@@ -193,9 +193,9 @@ impl Cluster {
 
     /// The steps that can happen and that change the state, in ascending order.
     #[must_use]
-    pub fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
+    pub fn steps(&self, setting: &Setting) -> SmallVec<Step, 24> {
         let (bounds, left, leading) = (&setting.bounds, &self.left, self.leader_log());
-        let mut steps = SmallVec::<[Step; 24]>::new();
+        let mut steps = SmallVec::<Step, 24>::new();
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         let has_turn = leading.end - self.epoch_start < bounds.epoch_records[usize::from(self.leader)];
         if has_turn && self.isr_size() >= usize::from(bounds.min_isr) {

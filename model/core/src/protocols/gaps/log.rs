@@ -5,7 +5,7 @@
 use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 use super::fixes;
 use super::labels::{Label, Labels};
@@ -82,10 +82,10 @@ pub(crate) struct Segment {
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Log {
     /// The stored batches. Those below `start` stay until retention deletes their segments.
-    pub batches: SmallVec<[Batch; 6]>,
-    pub(crate) segments: SmallVec<[Segment; 8]>,
+    pub batches: SmallVec<Batch, 6>,
+    pub(crate) segments: SmallVec<Segment, 8>,
     /// The leader epoch cache: each epoch with its start offset.
-    pub epochs: SmallVec<[(Epoch, Offset); 8]>,
+    pub epochs: SmallVec<(Epoch, Offset), 8>,
     pub start: Offset,
     pub high_watermark: Offset,
     pub end: Offset,
@@ -114,7 +114,8 @@ clone_by_field!(Log: start, high_watermark, end, open, recovery; lists: batches,
 impl Log {
     /// An empty log, as after `truncateFullyAndStartAt`.
     pub(crate) fn at(offset: Offset) -> Self {
-        let (batches, segments, epochs) = (smallvec![], smallvec![Segment { base: offset, open: None }], smallvec![]);
+        let (batches, segments, epochs) =
+            (SmallVec::new(), SmallVec::from([Segment { base: offset, open: None }]), SmallVec::new());
         let recovery = RecoveryPoint::written_at(offset);
         Self { batches, segments, epochs, start: offset, high_watermark: offset, end: offset, open: None, recovery }
     }
@@ -300,7 +301,7 @@ impl Log {
     pub(crate) fn clean(&mut self, bound: Offset, rules: Rules, labels: &mut Labels) {
         assert!(self.has_segment_at(bound), "the cleaner rewrites whole segments");
         let old = self.clone();
-        self.batches.retain(|batch| {
+        self.batches.retain_mut(|batch| {
             if batch.next > bound {
                 return true;
             }

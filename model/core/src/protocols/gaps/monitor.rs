@@ -12,7 +12,7 @@ use crate::engine::copying::clone_by_field;
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct GhostState {
     /// The batches that a leader's high watermark has passed, as they were then.
-    pub(crate) committed: SmallVec<[Batch; 6]>,
+    pub(crate) committed: SmallVec<Batch, 6>,
     /// The offset of the latest `DeleteRecords` request that the current leader has yet to answer.
     deleting: Offset,
     /// The largest offset for which `DeleteRecords` has succeeded.

@@ -36,7 +36,6 @@ impl Default for Epochs {
 
 impl Epochs {
     /// Returns each cached epoch with its start offset, in ascending order.
-    #[must_use]
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> + '_ {
         self.0
             .iter()

@@ -7,7 +7,7 @@ use std::hash::Hash;
 use enumset::EnumSetType;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use smallvec::{Array, SmallVec};
+use smallvec::SmallVec;
 use stateright::actor::{Actor, Id, Out};
 use strum::VariantNames;
 
@@ -82,7 +82,7 @@ impl<M: ClusterModel> OneActor<M> {
 }
 
 #[inline]
-pub(in crate::protocols) fn push_if<A: Array>(steps: &mut SmallVec<A>, is_enabled: bool, step: A::Item) {
+pub(in crate::protocols) fn push_if<T, const N: usize>(steps: &mut SmallVec<T, N>, is_enabled: bool, step: T) {
     if is_enabled {
         steps.push(step);
     }

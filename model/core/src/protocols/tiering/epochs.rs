@@ -18,7 +18,6 @@ pub(super) const MOST_EPOCHS: usize = 16;
 pub struct Epochs(List<(Epoch, Offset), { MOST_RECORDS + 1 }>);
 
 impl Epochs {
-    #[must_use]
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> {
         self.0.iter().copied()
     }

@@ -18,7 +18,7 @@ use crate::engine::copying::clone_by_field;
 
 /// The segments are numbered in the order in which their copies started.
 pub(crate) type SegmentId = u8;
-pub(super) type SegmentIds = SmallVec<[SegmentId; 16]>;
+pub(super) type SegmentIds = SmallVec<SegmentId, 16>;
 
 /// A segment's metadata and files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -86,7 +86,7 @@ struct Entry {
 
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 struct Index {
-    entries: SmallVec<[Entry; 6]>,
+    entries: SmallVec<Entry, 6>,
     /// For each epoch, the offset after its highest upload (`highestLogOffset` + 1), or 0. It never falls.
     highest: [Offset; MOST_EPOCHS],
 }
@@ -156,11 +156,11 @@ pub struct Remote {
     /// The index of the records that all brokers have read.
     index: Index,
     /// The rest of the metadata log.
-    recent: SmallVec<[Update; 8]>,
+    recent: SmallVec<Update, 8>,
     /// For each broker, the number of records that it has yet to read.
     lags: [u8; Bounds::MOST_BROKERS as usize],
     /// The records that a task has sent, but no longer waits for. Each can still reach the log.
-    pub in_flight: SmallVec<[Update; 8]>,
+    pub in_flight: SmallVec<Update, 8>,
 }
 
 clone_by_field!(Remote: segments, index, lags; lists: recent, in_flight);

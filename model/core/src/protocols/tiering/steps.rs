@@ -70,7 +70,7 @@ pub enum Step {
     SwitchCopy,
 }
 
-pub(crate) type Steps = SmallVec<[Step; 32]>;
+pub(crate) type Steps = SmallVec<Step, 32>;
 
 impl Step {
     /// The broker that acts, or `None` for the leader.

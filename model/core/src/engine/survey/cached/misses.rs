@@ -9,12 +9,13 @@ use super::actions::{Enabled, Lists};
 use super::event::Event;
 use super::sleep::Awake;
 use super::{Events, NETWORK, Parts, Tables};
+use crate::engine::copying::copied;
 use crate::engine::flags::PropertyFlags;
 use crate::engine::reads::Reads;
 use crate::engine::survey::space::{LabelSets, narrow};
-use crate::engine::world::{Action, Network, WorldState};
+use crate::engine::world::{Action, WorldState};
 
-type Timers<P> = SmallVec<[<P as crate::engine::protocol::Protocol>::Timer; 8]>;
+type Timers<P> = SmallVec<<P as crate::engine::protocol::Protocol>::Timer, 8>;
 
 /// The result of an event at an actor.
 #[derive(Clone, Copy, Default)]
@@ -74,7 +75,7 @@ impl<'a, P: Reads> Misses<'a, P> {
     fn load_step(&mut self, node: &Parts, event: Event, local: u32, sent: &[Event]) {
         self.load(node);
         let (tables, after) = (self.tables, &mut self.after);
-        after.network = Network::from_slice(&self.state.network);
+        after.network = copied(&self.state.network);
         assert!(after.consume(tables.action(event)), "the delivered message is in flight");
         for message in sent {
             after.send(*tables.envelope(*message));
@@ -148,7 +149,7 @@ impl<P: Reads> Compute for Misses<'_, P> {
 
     fn network(&self, [network, delivered, output]: [u32; 3]) -> u32 {
         let tables = self.tables;
-        let mut messages = SmallVec::<[Event; 16]>::from_slice(tables.networks.value(network));
+        let mut messages: SmallVec<Event, 16> = copied(tables.networks.value(network));
         if let Some(at) = messages.iter().position(|event| event.0 == delivered) {
             messages.remove(at);
         }

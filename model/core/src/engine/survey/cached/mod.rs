@@ -31,7 +31,7 @@ const VIOLATED: usize = 7;
 const NONE: u32 = u32::MAX;
 
 /// A message in flight is stored as the event that delivers it.
-type Events = SmallVec<[Event; 6]>;
+type Events = SmallVec<Event, 6>;
 /// Identifies what the properties read of an actor or the network. States that they cannot tell apart get the same
 /// number. [`NONE`] if the result cannot be cached.
 type ViewNumber = u32;
@@ -111,7 +111,7 @@ impl<P: Reads> Tables<P> {
         self.networks.number::<[Event], _>(messages, |messages, _| {
             let view = self.world.protocol.network_view(&self.envelopes(messages)).filter(|_| self.is_declared);
             let view = view.map_or(NONE, |view| self.views.intern(view));
-            (Events::from_slice(messages), view)
+            (Events::from(messages), view)
         })
     }
 

@@ -60,7 +60,7 @@ impl<P: Reads> Tables<P> {
             let (mut new, [sender, receiver]) = (*old, [old.src, old.dst].map(|id| self.local_state(state, id)));
             forgetter.forget(&self.world.protocol, Piece::InFlight { envelope: &mut new, sender, receiver });
             if new != *old {
-                changed.get_or_insert_with(|| Events::from_slice(messages))[at] = self.event(Action::Deliver(new));
+                changed.get_or_insert_with(|| Events::from(&messages[..]))[at] = self.event(Action::Deliver(new));
             }
         }
         if let Some(messages) = changed {

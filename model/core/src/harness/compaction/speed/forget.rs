@@ -100,7 +100,7 @@ fn in_response(bounds: &Bounds, needs: Needs, cause: &ActionOf<Compaction>, msg:
             // The first record of a pair can be a tombstone even if no key is deletable.
             let deletable = bounds.deletable.max(bounds.pairs.into());
             let records = batch.iter().flat_map(Batch::keyed).map(|(_, record)| record);
-            let records: SmallVec<[Record; 2]> =
+            let records: SmallVec<Record, 2> =
                 records.filter(|record| record.key < deletable || needs.reads(LASTING_VALUES)).collect();
             *batch = (!records.is_empty()).then(|| Batch::data(0, Kind::Plain, 0, 0, &records));
             // The time shows how long the consumer took from a value to its tombstone.

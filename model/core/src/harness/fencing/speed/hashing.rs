@@ -143,7 +143,7 @@ impl Hash for Msg {
                     | u64::from(seq) << 8
                     | bits(epoch) << 16
                     | optional(owned) << 24
-                    | u64::from(topics.map_or(0xff, |topics| topics)) << 32
+                    | u64::from(topics.unwrap_or(0xff)) << 32
                     | u64::from(full) << 40,
             ),
             Self::HeartbeatAnswer { seq, epoch, assigned } => {

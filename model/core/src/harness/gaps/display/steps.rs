@@ -26,7 +26,7 @@ pub(super) fn tell(scene: &mut Scene, setting: &Setting, before: &Cluster, step:
             (Some("producer"), format!("{} at offset {}", action(step).replace("the leader", &leader), old.end))
         }
         Step::Fetch(_) | Step::LostFetch(_) => {
-            let last = old.latest_epoch().map(|epoch| format!(" (last epoch {epoch})")).unwrap_or_default();
+            let last = old.latest_epoch().map_or_default(|epoch| format!(" (last epoch {epoch})"));
             let fate = if step == Step::Fetch(id) { "" } else { ", but the response is lost" };
             response(scene, setting, before, id, labels);
             (Some(leader.as_str()), format!("{who} fetches from {leader} at offset {}{last}{fate}", old.end))
@@ -46,8 +46,7 @@ pub(super) fn tell(scene: &mut Scene, setting: &Setting, before: &Cluster, step:
     (scene.action, scene.lane, scene.cause) = (Some(text), Some(who.clone()), cause.map(str::to_owned));
 
     let (leader, leading) = (broker(after.leader), after.leader_log());
-    let epoch_start =
-        new.epochs.last().map(|(epoch, start)| format!("epoch {epoch} begins at {start}")).unwrap_or_default();
+    let epoch_start = new.epochs.last().map_or_default(|(epoch, start)| format!("epoch {epoch} begins at {start}"));
     let effects = [
         (Label::Truncates, format!("{who} truncates its log to offset {}", new.end)),
         (Label::RestartsAtLogStart, format!("{who} discards its log, and starts again at offset {}", new.start)),

@@ -20,7 +20,7 @@ pub(crate) fn as_sent(protocol: &Replication, src: u8, msg: &Msg) -> Option<Stri
             let current = (rules.request_epoch == RequestEpoch::Current).then(|| epoch(sent.epoch));
             let last = (compares(rules) && sent.last != UNDEFINED).then(|| format!("last fetched epoch {}", sent.last));
             let fields = current.into_iter().chain(last).reduce(|current, last| format!("{current}, {last}"));
-            format!("fetch from offset {}{}", sent.offset, fields.map(|all| format!(" ({all})")).unwrap_or_default())
+            format!("fetch from offset {}{}", sent.offset, fields.map_or_default(|all| format!(" ({all})")))
         }
         Msg::EpochEndRequest { sent }
             if rules.answered_epoch == AnsweredEpoch::Untold || rules.request_epoch != RequestEpoch::Current =>

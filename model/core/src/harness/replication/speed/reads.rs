@@ -64,7 +64,7 @@ pub(in crate::harness::replication) fn merge_entries(to: &mut ActorState, from: 
     let (ActorState::Controller(to), ActorState::Controller(from)) = (to, from) else {
         unreachable!("only the controller has entries")
     };
-    to.log.extend_from_slice(&from.log);
+    to.log.extend_from_slice_copy(&from.log);
     to.log.sort_unstable();
     to.log.dedup();
 }

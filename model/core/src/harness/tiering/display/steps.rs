@@ -90,7 +90,7 @@ fn sentence(before: &Cluster, step: Step, after: &Cluster) -> String {
             format!("{general} at offset {}", replica.log.end())
         }
         (Step::Fetch(_), ..) => {
-            let last = replica.fetcher.last_epoch.map(|epoch| format!(" (last epoch {epoch})")).unwrap_or_default();
+            let last = replica.fetcher.last_epoch.map_or_default(|epoch| format!(" (last epoch {epoch})"));
             format!("{who} fetches from {leader} at offset {}{last}", replica.fetcher.offset)
         }
         (Step::Download(_), _, Stage::NeedsEpochs(id)) => format!("{who} loads the leader epochs of {}", segment(id)),

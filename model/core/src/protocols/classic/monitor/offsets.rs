@@ -1,6 +1,6 @@
 //! Checks `commit-takes-effect` (S14) and `fetch-returns-committed` (S15).
 
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 use super::Step;
 use crate::protocols::classic::coordinator::{Coordinator, Input};
@@ -11,7 +11,7 @@ use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::shared::breaches::{Breaches, require};
 
 /// A partition's committed offset, and then the later offsets of open transactions in the order of the log.
-fn candidates(group: &Coordinator, partition: u8) -> SmallVec<[Option<u8>; 8]> {
+fn candidates(group: &Coordinator, partition: u8) -> SmallVec<Option<u8>, 8> {
     let later =
         group.offsets.pending.iter().filter(|open| open.commit.partitions.minus(open.superseded).contains(partition));
     std::iter::once(group.offsets.committed[usize::from(partition)])
@@ -34,7 +34,7 @@ impl Step<'_> {
                 Input::Request(Request::Commit(commit)) if is_named && commit.transactional => {
                     promised.push(Some(commit.offset));
                 }
-                Input::Request(Request::Commit(commit)) if is_named => promised = smallvec![Some(commit.offset)],
+                Input::Request(Request::Commit(commit)) if is_named => promised = SmallVec::from([Some(commit.offset)]),
                 Input::Event(Event::Marker { offset, commit: false }) => promised.retain(|one| *one != Some(offset)),
                 Input::Event(Event::Marker { offset, commit: true }) if is_named => {
                     // `latest-commit-wins` judges a transaction that a later commit has superseded.

@@ -25,7 +25,7 @@ pub(crate) struct Scanned<'a> {
 
 impl<'a> Scanned<'a> {
     pub(crate) fn since(before: &'a Broker) -> Self {
-        let (from, earlier) = before.round.as_ref().map(|round| (round.next, round.tracker)).unwrap_or_default();
+        let (from, earlier) = before.round.as_ref().map_or_default(|round| (round.next, round.tracker));
         Self { log: &before.log, from, earlier }
     }
 

@@ -81,7 +81,7 @@ pub fn unlisted_abort<'a>(model: &Compaction, Broker { log, truth, .. }: &'a Bro
 
 fn response_is_right(broker: &Broker, batches: &[Batch], stable: u8) -> bool {
     let Some(from) = batches.first().map(|batch| batch.base) else { return true };
-    let mut listed: SmallVec<[_; 3]> = broker.log.aborted.iter().filter(|entry| entry.last >= from).copied().collect();
+    let mut listed: SmallVec<_, 3> = broker.log.aborted.iter().filter(|entry| entry.last >= from).copied().collect();
     let mut hidden = 0_u8;
     for batch in batches.iter().take_while(|batch| batch.base < stable) {
         listed.retain(|entry| {
@@ -187,10 +187,10 @@ pub(super) fn idle_round_is_idle(Compaction { setting, .. }: &Compaction, broker
         let clean = output.base.max(log.start)..output.end.min(log.checkpoint);
         output.batches.retain(|batch| clean.contains(&batch.base));
         let sources = log.batches.iter().filter(|batch| clean.contains(&batch.base));
-        let left: SmallVec<[&Batch; 8]> = sources.collect();
+        let left: SmallVec<&Batch, 8> = sources.collect();
         // An empty batch may be removed, because its producer may have written a newer batch since the last round.
         let kept = left.iter().filter(|old| !old.is_empty() || output.batches.iter().any(|new| new.base == old.base));
-        let kept: SmallVec<[&Batch; 8]> = kept.copied().collect();
+        let kept: SmallVec<&Batch, 8> = kept.copied().collect();
         if kept.len() != output.batches.len() || !kept.iter().zip(&output.batches).all(|(old, new)| same(old, &new)) {
             return false;
         }

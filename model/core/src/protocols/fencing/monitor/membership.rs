@@ -100,7 +100,7 @@ impl Step<'_> {
         require!(found, S16, is_noticed, "The assignor's input has changed, but the old target counts as current.");
         for other in new.slots() {
             let promised = if new.assignment_epoch == old.assignment_epoch {
-                resident(self.setting, old, other).map(|earlier| old.target[usize::from(earlier)]).unwrap_or_default()
+                resident(self.setting, old, other).map_or_default(|earlier| old.target[usize::from(earlier)])
             } else {
                 old.script[usize::from(other)]
             };
