@@ -23,7 +23,6 @@ models/recipe-settings:                        # 150
 release/installed:                             # 700
 figures/strength:                              # 1070
 release/older-released:                        # 780
-release/oldest-rust:                           # 320
 release/archive:                               # 60
 sweeps/all-pages:                              # 120
 models/planted-bugs:                           # 260

@@ -28,10 +28,6 @@ release:
   rust-example:
     guards: The example of a target in Rust passes.
     run: CARGO_PROFILE_DEV_DEBUG=false cargo test --locked --quiet --manifest-path $drivers/rust-example/Cargo.toml
-  oldest-rust:
-    guards: The workspace compiles with the oldest supported Rust.
-    needs: [oldest_rust]
-    run: cargo "+$(oldest_rust)" check --workspace --locked --quiet --target-dir target/oldest-rust
   older-released:
     guards: An older release's stored files open.
     each: older_releases
@@ -317,8 +313,8 @@ targets:
     run: conformance/brokers/survey_brokers.py --check {}
   krabka:
     guards: An independent log passes with its own cleaner, and fails with each bug of KIP-534.
-    needs: [nightly, programs]
-    run: NIGHTLY=$nightly $drivers/krabka/check
+    needs: [programs]
+    run: $drivers/krabka/check
   broker-driver:
     guards: A running broker passes through its driver.
     needs: [kafka, programs]
@@ -348,8 +344,8 @@ targets:
   all-rebalances:
     guards: A group member gives its documented results in every scenario.
     each: group_members
-    needs: [java, go, node_22, programs]
-    run: PATH=$tools/node/bin:$PATH conformance/clients/rebalances.py --check '{}'
+    needs: [java, go, node, programs]
+    run: conformance/clients/rebalances.py --check '{}'
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
     needs: [programs]
@@ -407,13 +403,14 @@ seeds:
     guards: A reader of traces, batches or indexes survives libFuzzer.
     each: [reader, record_batch, index_files]
     needs: [fuzzer]
-    # The fuzzer saves new inputs in the first folder, and also starts from the examples and the written traces.
+    # Our code has no `unsafe`, so the fuzzer needs no sanitizer, and runs on the stable compiler.
+    # It saves new inputs in the first folder, and also starts from the examples and the written traces.
     run: |
       mkdir -p fixtures/fuzz/corpus/{}
       cd fixtures/fuzz
       examples=(../tests/examples)
       [ {} != reader ] || examples+=(../written)
-      cargo "+$nightly" fuzz run {} corpus/{} "${examples[@]}" -- -seed="$SEED" -timeout=10 \
+      cargo fuzz run --sanitizer none {} corpus/{} "${examples[@]}" -- -seed="$SEED" -timeout=10 \
         -max_total_time="${FUZZ_SECONDS:-60}" -rss_limit_mb=2048
 
 # The measurements behind the manual's figures.

@@ -7,7 +7,6 @@ export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE
 drivers=conformance/drivers
 # shellcheck disable=SC2034 # The gates read it.
 evidence=conformance/evidence
-nightly="nightly-2026-05-20"
 # The releases whose stored files must open, the oldest first.
 # shellcheck disable=SC2034 # The gates read it.
 mapfile -t releases < <(sed -n 's/^\[\(.*\)\]$/\1/p' .ci/released/corrected.txt)
@@ -30,15 +29,13 @@ use_yaml() {
 # lint LANGUAGE...: the linters record their files for the gate `linted`.
 lint() { LINTED=${RUN_FOLDER:?}/linted PATH=$tools/python/bin:$PATH bash .ci/lint/run.sh "$@"; }
 
-oldest_rust() { sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml; }
-
 # Selecting an example gives the dependencies the same features as in the README's test command, so both share one build.
 # Set FENCEPOST_BIN to test programs that are already built.
 need_programs() { [ -n "${FENCEPOST_BIN:-}" ] || cargo build --release --workspace --locked --quiet --bins --examples; }
 
 need_tests() { cargo test --release --workspace --locked --quiet --no-run; }
 
-need_java() { { have mvn && javac -version 2>&1 | grep -E 'javac (1[7-9]|[2-9][0-9])'; } || lacks "a JDK 17 and Maven"; }
+need_java() { { have mvn && javac -version 2>&1 | grep -E 'javac (2[5-9]|[3-9][0-9])'; } || lacks "a JDK 25 and Maven"; }
 
 # need_kafka [RELEASE], need_classes [RELEASE]: prepare what several items would otherwise build at once.
 need_kafka() { prepare_kafka "${1:-}" 'use_broker_driver; use_release_jars'; }
@@ -52,19 +49,13 @@ need_patches() {
   prepare_kafka "$("$drivers/kafka/fix" --kafka-version)" 'use_class_driver; use_broker_driver; use_release_jars'
 }
 
-need_go() { go version | grep -E 'go(1\.(2[6-9]|[3-9][0-9])|[2-9])' || lacks "Go 1.26"; }
+need_go() { go version | grep -E 'go(1\.(2[7-9]|[3-9][0-9])|[2-9])' || lacks "Go 1.27"; }
 
 need_chromium() {
   have chromium || { apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium; } || lacks Chromium
 }
 
-need_node() { have npm || lacks Node.js; }
-
-# @platformatic/kafka needs a newer Node.js than the other checks.
-need_node_22() {
-  node --version | grep -E '^v(2[2-9]|[3-9][0-9])' || [ -x "$tools/node/bin/node" ] ||
-    micromamba create -q -y -p "$tools/node" -c conda-forge 'nodejs>=22' || lacks "Node.js 22"
-}
+need_node() { node --version | grep -E '^v(2[6-9]|[3-9][0-9])' || lacks "Node.js 26"; }
 
 # from_conda NAME VERSION: installs a built program, which saves compiling it. Fails on a machine without micromamba.
 from_conda() {
@@ -96,13 +87,4 @@ need_linters() {
   "$tools/python/bin/pip" install --quiet --disable-pip-version-check -r .ci/lint/requirements.txt
 }
 
-need_oldest_rust() { rustup toolchain install "$(oldest_rust)" --profile minimal || lacks "Rust $(oldest_rust)"; }
-
-need_nightly() {
-  rustup toolchain install "$nightly" --no-self-update --profile minimal --component clippy,rustfmt || lacks "Rust $nightly"
-}
-
-need_fuzzer() {
-  need_nightly
-  have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz@0.13.2
-}
+need_fuzzer() { have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz@0.13.2; }

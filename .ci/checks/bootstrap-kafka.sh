@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests `replay --bootstrap` on two unmodified Kafka brokers. RUNS repeats the full run. Needs JDK 17, Maven and OpenSSL.
+# Tests `replay --bootstrap` on two unmodified Kafka brokers. RUNS repeats the full run. Needs JDK 25, Maven and OpenSSL.
 # The launcher fails the check if a run leaves a topic, group, group setting or open transaction behind.
 set -euo pipefail
 program=${FENCEPOST_CONFORMANCE:?}

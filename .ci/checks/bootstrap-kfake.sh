@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Shows kfake's seven bugs through the GitHub Action's script. Needs Go 1.26.
+# Shows kfake's seven bugs through the GitHub Action's script. Needs Go 1.27.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 kfake=conformance/drivers/kfake

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the index, Stateright's explorer and the gallery in Chromium. Needs Linux, Node.js 20 and `chromium` on the PATH.
+# Tests the index, Stateright's explorer and the gallery in Chromium. Needs Linux, Node.js 26 and `chromium` on the PATH.
 # Leaves the gallery in target/gallery and screenshots in target/screenshots. The arguments are options for `node --test`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

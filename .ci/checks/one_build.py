@@ -20,7 +20,7 @@ class Unit(NamedTuple):
     package: str
     features: str
     settings: str
-    dependencies: frozenset["Unit"]
+    dependencies: frozenset[Unit]
 
 
 def plan(*command: str) -> set[Unit]:

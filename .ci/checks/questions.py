@@ -114,7 +114,7 @@ class Protocol:
     rules: dict[str, Json]
 
     @staticmethod
-    def read(model: str, name: str) -> "Protocol":
+    def read(model: str, name: str) -> Protocol:
         listing = run(model, "check", "--list", name, codes=(0,)).stdout.splitlines()
         configurations = [line.split()[1].split("/") for line in listing if "/tla-parity/" not in line]
         variants = [line.split()[0] for line in run(model, "variants", name, codes=(0,)).stdout.splitlines()[1:]]

@@ -55,7 +55,7 @@ class Story:
     rules: dict[str, Any] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, file: dict[str, Any]) -> "Story":
+    def of(cls, file: dict[str, Any]) -> Story:
         return cls(file["configuration"], file["steps"], file.get("set", {}), file.get("rules", {}))
 
     @property

@@ -32,14 +32,14 @@ lint_shell() {
 lint_javascript() {
   select_files '\.[cm]?js$' || return 0
   local home=target/javascript
-  npm install --silent --prefix "$home" eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1 typescript@5.9.3 @types/node@20.19.43
+  npm install --silent --prefix "$home" eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0 typescript@7.1.2 @types/node@26.6.13
   cat >"$home/eslint.config.cjs" <<'CONFIG'
 const { browser, node } = require("globals");
 module.exports = [require("@eslint/js").configs.recommended, { languageOptions: { globals: { ...browser, ...node } } }];
 CONFIG
   "$home/node_modules/.bin/eslint" --config "$home/eslint.config.cjs" --max-warnings 0 "${files[@]}"
-  [ "${#sources[@]}" = 0 ] || "$home/node_modules/.bin/tsc" --noEmit --allowJs --checkJs --strict --target es2022 \
-    --module nodenext --typeRoots "$home/node_modules/@types" "${sources[@]}"
+  [ "${#sources[@]}" = 0 ] || "$home/node_modules/.bin/tsc" --noEmit --allowJs --checkJs --strict --target esnext \
+    --module nodenext --typeRoots "$home/node_modules/@types" --types node "${sources[@]}"
 }
 
 # javac_lint CLASSPATH FILE...: the classes that these files use are not linted with them.

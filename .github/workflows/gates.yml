@@ -28,14 +28,17 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: actions/setup-node@v6
         with:
-          node-version: "22"
+          node-version: "26"
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: echo "CACHE=$CACHE" >>"$GITHUB_ENV"
         env:
           CACHE: ${{ github.workflow }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh', '**/pom.xml', '**/go.sum') }}

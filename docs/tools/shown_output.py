@@ -28,7 +28,7 @@ def agrees(shown: str, actual: str) -> bool:
 
 def best_start(passage: list[str], actual: list[str]) -> int:
     """Return the first position at which the most lines of the passage agree."""
-    return max(range(len(actual) + 1), key=lambda start: sum(map(agrees, passage, actual[start:])))
+    return max(range(len(actual) + 1), key=lambda start: sum(map(agrees, passage, actual[start:], strict=False)))
 
 
 def corrected(shown: list[str], actual: list[str]) -> list[str]:

@@ -112,7 +112,7 @@ class Step:
     conditions: tuple[Bool, ...]
     changes: dict[str, Term] = field(default_factory=dict)
 
-    def then(self, **changes: Term) -> "Step":
+    def then(self, **changes: Term) -> Step:
         return Step(self.conditions, self.changes | changes)
 
 

@@ -44,7 +44,7 @@ def read_flaws() -> list[Flaw]:
     return [flaw for flaw in flaws if "needlessly" not in flaw.harm]
 
 
-def serve(flaws: list[Flaw], scenarios: set[str], *options: str) -> "subprocess.CompletedProcess[str]":
+def serve(flaws: list[Flaw], scenarios: set[str], *options: str) -> subprocess.CompletedProcess[str]:
     """Play the scenarios to one client that has all these flaws."""
     protocol = flaws[0].protocol
     folder, mode = ("consumer", "--compatible-with=latest") if protocol == "truncation" else ("group", "--group")

@@ -190,7 +190,7 @@ def print_runs(model: Run, before: Run, after: Run) -> None:
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     print()
     for row in rows:
-        print("  " + "   ".join(map(str.ljust, row, widths)).rstrip())
+        print("  " + "   ".join(map(str.ljust, row, widths, strict=True)).rstrip())
     print()
 
 

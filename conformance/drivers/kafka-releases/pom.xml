@@ -9,7 +9,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The client of ZooKeeper 3.4 cannot connect on JDK 17. -->
+      <!-- The client of ZooKeeper 3.4 cannot connect on JDK 14 or later. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
         <artifactId>zookeeper</artifactId>
@@ -36,7 +36,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>

@@ -2,7 +2,7 @@
 """A function-level driver for fencepost: the three decisions of fencing, written from docs/protocols/fencing.md.
 
 It needs no group and no requests, because each trace gives the members and asks for one decision.
-Python 3.9 or later, standard library only.
+Python 3.15 or later, standard library only.
 """
 
 import json

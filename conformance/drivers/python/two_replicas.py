@@ -34,13 +34,13 @@ class Replica:
         del self.log[offset:]
         self.high_watermark, self.kept_below = min(self.high_watermark, offset), min(self.kept_below, offset)
 
-    def snapshot(self, leader: "Replica") -> None:
+    def snapshot(self, leader: Replica) -> None:
         """Only the feature `high_watermarks` needs this."""
         marks = {"high_watermark": self.high_watermark, "leader_high_watermark": leader.high_watermark}
         if (state := {"records": list(self.log), **marks}) not in self.snapshots[-1:]:
             self.snapshots.append(state)
 
-    def fetch(self, name: str, leader: "Replica") -> None:
+    def fetch(self, name: str, leader: Replica) -> None:
         """One request and its response."""
         last_epoch = self.log[-1][1] if self.log else -1
         epoch, end = leader.end_of(last_epoch)
