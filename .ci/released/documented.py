@@ -47,9 +47,11 @@ def compiler() -> list[str]:
     asked = [one for package in own for one in package["dependencies"] if one["kind"] != "build"]
     libraries: dict[str, tuple[tuple[bool, bool, int], str]] = {}
     built = run(ROOT, "cargo", "test", "--release", "--workspace", "--no-run", "--message-format=json")
+    folders: set[Path] = set()
     for line in built.splitlines():
         message = json.loads(line)
         for file in (file for file in message.get("filenames", []) if file.endswith((".rlib", ".so"))):
+            folders.add(Path(file).parent)
             # Of several versions of a crate, the examples need the one that the workspace names. A build script's copy
             # of that version has other features.
             name, features = message["target"]["name"], set(message["features"])
@@ -57,7 +59,7 @@ def compiler() -> list[str]:
             rank = (message["package_id"] in direct, has_features, len(features))
             libraries[name] = max(libraries.get(name, (rank, file)), (rank, file))
     externs = [f"--extern={name}={file}" for name, (_, file) in libraries.items()]
-    flags = ["--edition=2024", "--cap-lints=allow", f"-Ldependency={ROOT}/target/release/deps"]
+    flags = ["--edition=2024", "--cap-lints=allow", *(f"-Ldependency={folder}" for folder in sorted(folders))]
     return ["env", "CARGO_PKG_VERSION=0.0.0", "rustc", *flags, *externs]
 
 
