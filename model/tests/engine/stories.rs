@@ -107,6 +107,17 @@ fn a_stopped_broker_stays_eligible_and_a_crashed_one_does_not() {
 }
 
 #[test]
+fn a_story_that_truncates_beside_merged_segments_has_a_trace() {
+    for release in ["2.4.0", "4.4.0"] {
+        let folder = with_file(&format!(
+            "configuration: compaction/{release}
+steps: [append k, append l, append k, lose_checkpoint, truncate 2, append l, append l tombstone, tick, tick]"
+        ));
+        expect(&folder, "show s.yaml --violates idle-log-drops-tombstones --format yaml", 0, &["segment_bytes"]);
+    }
+}
+
+#[test]
 fn input_without_effect_is_refused_or_gets_a_warning() {
     let null = with_file("configuration: compaction/4.4\nsteps: [{append: [k, null]}]");
     expect(&null, "check s.yaml", 2, &["tombstone"]);

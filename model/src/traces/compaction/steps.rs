@@ -85,6 +85,8 @@ pub struct Rendering<'a> {
     exact: bool,
     asked: BTreeSet<KafkaError>,
     largest: u32,
+    /// Where the path's active segment starts. The trace's can start lower, after a truncation into segments that it has merged.
+    active_base: u8,
     fault: Option<String>,
     /// The number of the path's steps that the trace has followed without a fault.
     followed: usize,
@@ -100,7 +102,18 @@ impl<'a> Rendering<'a> {
         let start = State { log: Some(Vec::new()), ..State::default() };
         let behaviour = Behaviour { configure, setup: Vec::new(), start, steps: Vec::new() };
         let asked = BTreeSet::new();
-        Ok(Self { protocol, interpreter, names, exact, asked, largest: 0, fault: None, followed: 0, behaviour })
+        Ok(Self {
+            protocol,
+            interpreter,
+            names,
+            exact,
+            asked,
+            largest: 0,
+            active_base: 0,
+            fault: None,
+            followed: 0,
+            behaviour,
+        })
     }
 
     /// Returns the largest size that the active segment has reached, in bytes, plus a small margin.
@@ -130,6 +143,8 @@ impl<'a> Rendering<'a> {
             if one.operations.is_empty() {
                 continue;
             }
+            let active_base = |state| Self::path(state, one.at).map(|broker| broker.log.active());
+            self.active_base = active_base(before)?.min(active_base(after)?);
             let copies = matches!(one.operations.as_slice(), [Operation::Fetch(_)]);
             let note = if copies { None } else { self.note(walk, one.steps) };
             // Continue after a mismatch, because the next attempt needs the largest segment size of the whole path.
@@ -271,7 +286,8 @@ impl<'a> Rendering<'a> {
         }
         let replica = self.interpreter.replica(place)?;
         let active = replica.broker.log.segments.len().saturating_sub(1);
-        self.largest = self.largest.max(replica.segment_bytes(active));
+        let batches = replica.broker.log.batches_of(active).filter(|batch| batch.base >= self.active_base);
+        self.largest = self.largest.max(batches.map(|batch| replica.bytes(batch)).sum());
         let transactions = self.protocol.setting.bounds.producers > 0;
         let state = part(&operation, self.interpreter.observe(at.as_ref())?, transactions, answer.as_ref());
         let refuse = self.refusals(place, &operation)?;
