@@ -5,7 +5,7 @@
 # Each comment estimates the entry's seconds while another item runs beside it. Keep their sum below 13,000.
 
 models/story-laws: --count 30                  # 800
-models/pinned-hunts:                           # 370
+models/pinned-hunts:                           # 690
 seeds/questions-fresh: --count 50              # 160
 seeds/agreement-fresh: --count 80              # 350
 seeds/kafka-paths-fresh:                       # 600

@@ -326,9 +326,10 @@ impl Log {
                     }
                 }
             }
-            // No consumer needs an aborted record.
+            // No consumer needs an aborted record. The cleaner looks up only the markers from the log start offset on.
             Kind::Transactional => {
-                if self.batches.iter().any(|other| other.kind == Kind::Abort && other.base > batch.base) {
+                let marker = self.batches.iter().find(|other| other.kind == Kind::Abort && other.base > batch.base);
+                if marker.is_some_and(|marker| marker.base >= self.start) {
                     batch.keys = [None; 2];
                 }
             }
