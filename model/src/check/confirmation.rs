@@ -62,7 +62,13 @@ impl Confirmations {
             Some(Err(problem)) => Remark::Difference(format!("{} {problem}", bug.name())),
             None => return,
         };
-        self.remarks.push((Arc::clone(&buggy[0].instance), remark));
+        // Of a KIP's tables, the remark names the one that has the bug's property as a row.
+        let has_row = |table: &&Table| {
+            let find = |name| table.before().instance.find_property(name).ok();
+            table.wording.is_some_and(|one| one.properties.iter().any(|row| find(row) == find(&bug.shortest.property)))
+        };
+        let own = tables.iter().find(has_row).and_then(|table| run_of(runs, table.before()));
+        self.remarks.push((Arc::clone(&own.unwrap_or(buggy[0]).instance), remark));
     }
 }
 

@@ -1,25 +1,11 @@
 //! Returns a finished search's memory to the system, so that it does not count against the next search.
 
-use std::time::Duration;
-
 use fencepost_core::engine::limits::{Limits, resident_bytes};
 
-/// The allocator returns free pages after 100 ms, and only when it next frees a large block.
-const PURGE_DELAY: Duration = Duration::from_millis(120);
-/// A block of this size gets pages of its own. They are never written, so they take no memory.
-const LARGE_BYTES: usize = 64 << 20;
-/// The most rounds, because another thread's search may hold the memory.
-const ROUNDS: usize = 5;
-
-/// Waits until at most half of the limit is resident, or until the rounds are over.
+/// Left alone, the allocator keeps free pages for a while.
 pub(super) fn release(limits: &Limits) {
-    let Some(limit) = limits.memory_bytes else { return };
-    for _ in 0..ROUNDS {
-        if resident_bytes().is_none_or(|resident| resident < limit / 2) || limits.stopped().is_some() {
-            return;
-        }
-        std::thread::sleep(PURGE_DELAY);
-        drop(std::hint::black_box(Vec::<u8>::with_capacity(LARGE_BYTES)));
+    if limits.memory_bytes.is_some_and(|limit| resident_bytes().is_some_and(|resident| resident >= limit / 2)) {
+        mimalloc::collect(true);
     }
 }
 

@@ -129,18 +129,24 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
 /// Says on which releases the bug's steps were run.
 pub(crate) fn run_or_read(bug: &Bug) -> String {
     let all = runs_of_fixed(bug);
-    let results = [(DemoResult::Present, "appeared"), (DemoResult::Absent, "did not appear")].map(|(outcome, verb)| {
+    let [present, absent] = [DemoResult::Present, DemoResult::Absent].map(|outcome| {
         let releases: Vec<_> = all.iter().filter(|(_, own)| *own == outcome).map(|(ran, _)| ran.as_str()).collect();
-        (!releases.is_empty()).then(|| format!("{verb} on {}", releases.join(", ")))
+        releases.join(", ")
     });
-    match results.into_iter().flatten().collect::<Vec<_>>().join(", and ").as_str() {
+    let results = match (present.as_str(), absent.as_str()) {
+        ("", "") => String::new(),
+        ("", absent) => format!("did not show it on {absent}"),
+        (present, "") => format!("showed it on {present}"),
+        (present, absent) => format!("showed it on {present}, and not on {absent}"),
+    };
+    match results.as_str() {
         "" if bug.is_withdrawn() => format!(
             "The model has only a planted bug that resembles {}, and no release has that. \
              The ticket's own releases were only read from Kafka's sources and issues.",
             bug.id
         ),
         "" => "Its releases were only read from Kafka's sources and issues. No run of them is recorded.".to_owned(),
-        results => format!("In runs of Kafka's own code, it {results}. Its other releases were only read."),
+        results => format!("Kafka's code {results}. Its other releases were only read."),
     }
 }
 

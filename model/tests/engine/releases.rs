@@ -248,7 +248,7 @@ fn a_trace_from_before_a_withdrawal_still_opens() {
 #[test]
 fn a_named_bug_says_once_whether_kafka_ran_it() {
     let folder = Folder::new();
-    let (read, ran) = ("No run of them is recorded.", "In runs of Kafka's own code, it appeared on");
+    let (read, ran) = ("No run of them is recorded.", "Kafka's code showed it on");
     for (command, sentence) in [
         ("show KAFKA-7128", read),
         ("show KAFKA-7128 --violates isr-has-committed", read),

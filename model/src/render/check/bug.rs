@@ -134,6 +134,7 @@ impl<'a> Compared<'a> {
         let mut out = format!("{}\n{table}\n", hanging("", &self.headline()));
         out.extend(self.bugs().map(|bug| self.explanation(bug)));
         out.extend(notes);
+        out.extend(self.tables.iter().filter_map(|table| self.other_failures(table)).collect::<IndexSet<_>>());
         let (mut tried, mut absent, mut open) = (Vec::new(), IndexSet::new(), IndexSet::new());
         for filled in &self.tables {
             let (own, faults) = filled.coverage();
@@ -231,8 +232,12 @@ impl<'a> Compared<'a> {
             rows.push([name.to_owned()].into_iter().chain(columns.iter().map(cell)).collect());
         }
         let note = |(words, (mark, show)): (&String, &(String, String))| {
-            let lead = if mark.starts_with('[') { mark.as_str() } else { "Another cause:" };
-            format!("{}  {} show {show}\n", hanging("", &format!("{lead} {}.", words.trim_end_matches('.'))), program())
+            let words = match words.find(&format!("{mark}: ")) {
+                Some(start) => words[start..].to_owned(),
+                None if mark.starts_with('[') => format!("{mark} {words}"),
+                None => format!("Another cause: {words}"),
+            };
+            format!("{}  {} show {show}\n", hanging("", &format!("{}.", words.trim_end_matches('.'))), program())
         };
         (grid::table(&rows), notes.iter().map(note).collect())
     }
@@ -291,6 +296,24 @@ impl<'a> Compared<'a> {
             None => bug.name(),
         };
         format!("{}  {} show {arguments}\n", hanging("", &sentences.join(" ")), program())
+    }
+
+    /// In the user's bounds, the design before the fix can break none of the rows, but other properties.
+    fn other_failures(&self, filled: &Filled<'_>) -> Option<String> {
+        let (before, changes) = (filled.runs[0].1, filled.table.changes.as_ref()?);
+        let failed = violated(&[before]);
+        if failed.iter().any(|id| filled.rows.contains(id)) {
+            return None;
+        }
+        let names: Vec<_> = failed.iter().map(|id| before.property_name(id)).collect();
+        let (name, first) = (&self.comparison.name, names.first()?);
+        let sentence = format!("Without the fix, only other properties fail: {}.", names.join(", "));
+        Some(format!(
+            "{}  {} show {name} --violates {first}{}\n",
+            hanging("", &sentence),
+            program(),
+            flags(Some(changes))
+        ))
     }
 
     /// A row that holds in the latest release only within these bounds.
