@@ -56,13 +56,14 @@ def rejected(program: str, model: str) -> Iterator[Change]:
         yield Change(name, Design(model, KAFKA, (*undone, *changes)), harm, may_add=True)
 
 
-def ours(model: str) -> Iterator[Change]:
+def ours(program: str, model: str) -> Iterator[Change]:
     listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
     costs = dict(re.findall(rf"^(?:harmful|released) {model}/\S+ (\S+) (.*)", listed, re.MULTILINE))
     fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
     with_limits = {limit.get("with") for limit in read(f"model/data/causes/{model}.yaml")["limits"]}
     for rule in dict.fromkeys([*fixes, *costs]):
-        yield Change(rule, Design(model, KAFKA, (rule,)), costs.get(rule), fixes.get(rule), rule in with_limits)
+        design = designs.alone(program, model, rule)
+        yield Change(rule, design, costs.get(rule), fixes.get(rule), rule in with_limits)
 
 
 def problems(args: argparse.Namespace, change: Change) -> list[str]:
@@ -95,7 +96,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--effort", type=int, default=60, help="the default equals a hunt's minute on one core")
     args = designs.arguments(parser)
-    changes = [change for model in args.models for change in [*rejected(args.program, model), *ours(model)]]
+    changes = [one for model in args.models for kind in (rejected, ours) for one in kind(args.program, model)]
     with ThreadPoolExecutor(args.jobs) as pool:
         results = list(pool.map(lambda change: problems(args, change), changes))
     failures = [f"{change.name}: {one}" for change, found in zip(changes, results, strict=True) for one in found]

@@ -86,6 +86,13 @@ def question(program: str, configuration: str) -> Any:
     return yaml.safe_load(re.sub(r"^  # ([a-z_]+: \S+)$", r"  \1", text, flags=re.MULTILINE))
 
 
+def alone(program: str, model: str, rule: str) -> Design:
+    """Returns Kafka with this rule, and with its own values of the rules that would follow that one."""
+    kafka, changed = (question(program, f"{model}/{KAFKA}/general{end}")["rules"] for end in ("", f":rule.{rule}"))
+    following = [key for key in kafka if changed[key] != kafka[key] and not rule.startswith(f"{key}=")]
+    return Design(model, KAFKA, (rule, *(f"{key}={str(kafka[key]).lower()}" for key in following)))
+
+
 def findings(model: str) -> dict[str, Any]:
     """Returns the findings that the model shows by their names, most harmful first."""
     files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "model/core/findings").glob("*.json")}

@@ -99,10 +99,11 @@ def changes(program: str, model: str) -> Iterator[Change]:
     for variant in (FIXED, KAFKA):
         yield Change(HARMLESS, variant, (Design(model, variant),))
     # Some rules violate no property, and do harm only in a comparison with Kafka. They belong to neither kind.
-    compared = re.findall(r"^harmful \S+ (\S+)", (ROOT / "model/tests/fixes/harmful.txt").read_text(), re.MULTILINE)
+    listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
+    compared = re.findall(r"^(?:harmful|released|traded) \S+ (\S+)", listed, re.MULTILINE)
     costly = rejected | {limit.get("with") for limit in limits} | set(compared)
     for rule in sorted((fixes | set(fixed.values())) - set(kafka.values()) - costly):
-        yield Change(HARMLESS, rule, (Design(model, KAFKA, (rule,)),))
+        yield Change(HARMLESS, rule, (designs.alone(program, model, rule),))
 
 
 def needs_the_change(program: str, design: Design, entry: Any) -> bool:
@@ -122,7 +123,9 @@ def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
             command = hunt(1 if only_replays else args.effort)
             result = run_job(args.program, design, command, keeps_mutant=keeps_mutant)
             new = [one for one in result.get("verdicts", []) if one["new"] and (one["stored"] or not only_replays)]
-            if change.kind == HARMLESS or any(needs_the_change(args.program, design, entry) for entry in new):
+            # A cost is found by a comparison with the baseline, so it always needs the change.
+            has_cost = not only_replays and any(one.get("cost") for one in result.get("hunts", [result]))
+            if change.kind == HARMLESS or has_cost or any(needs_the_change(args.program, design, entry) for entry in new):
                 yield result["exit_code"]
         if only_replays or change.kind == HARMLESS:
             # An old variant would fail the check by itself.

@@ -56,7 +56,7 @@ use crate::targets::{Fault, FaultKind};
 ///
 /// Examples:
 ///   fencepost-conformance test --target 'python3 driver.py' --junit report.xml
-///   fencepost-conformance test KIP-279 --target 'python3 driver.py'
+///   fencepost-conformance test KIP-1251 --target 'python3 driver.py'
 ///   fencepost-conformance test --target 'python3 driver.py' --compatible-with kafka-4.4
 ///
 /// Exit codes (the first that applies):

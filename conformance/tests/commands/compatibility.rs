@@ -11,7 +11,7 @@ fn replay(arguments: &str, exit: i32) -> String {
 #[test]
 #[ignore = "runs in the regression run"]
 fn kafka_passes_every_protocol_and_its_bugs_are_named() {
-    assert_contains(&replay("kafka-4.4 --verbose", 0), &format!("    {LATE_COMMIT}   "));
+    assert_contains(&replay("kafka-4.4 --verbose", 0), &format!("\n  {LATE_COMMIT}   Kafka 4.3 accepts"));
 }
 
 #[test]

@@ -68,6 +68,13 @@ const LOGS: Example = Example {
     ],
 };
 
+/// A log that decides about a tombstone without its horizon never runs the code of the flaws in that horizon.
+fn disables(flaw: Flaw, other: Flaw) -> bool {
+    let is_one_of = |flaw: Flaw, names: &[&str]| names.iter().any(|name| flaw.0.contains(&format!("\"{name}\"")));
+    is_one_of(flaw, &["at-once", "immortal"]) && is_one_of(other, &["restart-expires", "by-record-time"])
+        || is_one_of(flaw, &["immortal"]) && is_one_of(other, &["at-once", "empty-deletes"])
+}
+
 impl Example {
     /// Returns the exit code, and the harms of the failures.
     fn test(&self, sandbox: &Sandbox, flaws: &[Flaw], options: &str) -> (i64, BTreeSet<String>) {
@@ -92,17 +99,20 @@ impl Example {
             harms
         };
         let (harms, mut combined): (Vec<_>, _) = (self.flaws.iter().map(alone).collect(), 0);
+        let mut hidden = Vec::new();
         for (&flaw, own) in self.flaws.iter().zip(&harms).take(accepted) {
             let sandbox = Sandbox::new();
             self.test(&sandbox, &[flaw], "--expect known.yaml --update-expect");
             sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "It is known."));
             assert_ne!(self.test(&sandbox, &[flaw], "--expect known.yaml").0, 1, "{flaw:?}");
             for (&other, _) in self.flaws.iter().zip(&harms).filter(|(_, others)| !others.is_subset(own)) {
-                assert_ne!(self.test(&sandbox, &[flaw, other], "--expect known.yaml").0, 0, "{flaw:?} hides {other:?}");
+                if !disables(flaw, other) && self.test(&sandbox, &[flaw, other], "--expect known.yaml").0 == 0 {
+                    hidden.push(format!("{flaw:?} hides {other:?}"));
+                }
                 combined += 1;
             }
         }
-        assert!(combined > 0);
+        assert!(combined > 0 && hidden.is_empty(), "{hidden:#?}");
     }
 }
 

@@ -13,7 +13,7 @@ fn a_planted_mutant_is_found_shrunk_and_saved() {
         ("truncation-keeps-round", 12),
     ] {
         let sandbox = Sandbox::new();
-        sandbox.run(&format!("fencepost-conformance fuzz --mutant {mutant}"), 1);
+        sandbox.run(&format!("fencepost-conformance fuzz --variant kafka-4.4 --mutant {mutant}"), 1);
         let trace = sandbox.run("cat fuzz-*.yaml", 0);
         assert!(trace.matches("- do:").count() <= max_steps, "{trace}");
         sandbox.run("fencepost-conformance replay fuzz-*.yaml", 0);

@@ -214,7 +214,11 @@ impl<'a> Compared<'a> {
                 let Some(run) = filled.run(*column) else { return String::new() };
                 let is_other =
                     |cause: &&_| !self.bugs().any(|bug| bug.is_cause(cause)) && !run.judged.added.contains(&id);
-                let other = run.causes.get(id).filter(is_other);
+                // A shorter violation with another cause can hide the bug that the run has confirmed.
+                let has_bug = *column == Column::Before
+                    && self.bugs().any(|bug| bug.shortest.property == id && self.confirmation(bug).is_some())
+                    && filled.table.wording.is_none();
+                let other = run.causes.get(id).filter(|cause| !has_bug && is_other(cause));
                 let Some((label, words)) = other.and_then(|one| one.label().zip(one.words(Length::Long))) else {
                     return cell(run, id);
                 };
