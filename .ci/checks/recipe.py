@@ -114,6 +114,11 @@ def needs_the_change(program: str, design: Design, entry: Any) -> bool:
     return all(verdict["property"] != entry["property"] for verdict in control["verdicts"])
 
 
+def has_cost(result: Any) -> bool:
+    """A cost comes from a comparison with the baseline, so it always needs the change."""
+    return any(one.get("cost") for one in result.get("hunts", [result]))
+
+
 def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
     """Runs the job's commands one by one, so that the caller can stop at the first red one."""
     keeps_mutant = change.kind == MUTANTS
@@ -123,9 +128,8 @@ def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
             command = hunt(1 if only_replays else args.effort)
             result = run_job(args.program, design, command, keeps_mutant=keeps_mutant)
             new = [one for one in result.get("verdicts", []) if one["new"] and (one["stored"] or not only_replays)]
-            # A cost is found by a comparison with the baseline, so it always needs the change.
-            has_cost = not only_replays and any(one.get("cost") for one in result.get("hunts", [result]))
-            if change.kind == HARMLESS or has_cost or any(needs_the_change(args.program, design, entry) for entry in new):
+            is_decided = change.kind == HARMLESS or (has_cost(result) and not only_replays)
+            if is_decided or any(needs_the_change(args.program, design, entry) for entry in new):
                 yield result["exit_code"]
         if only_replays or change.kind == HARMLESS:
             # An old variant would fail the check by itself.
@@ -158,8 +162,9 @@ def misses_under_settings(args: argparse.Namespace, model: str) -> list[str]:
     pins, excused = SETTINGS[model]
 
     def is_red(design: Design, *, keeps_mutant: bool = False) -> bool:
-        entries = run_job(args.program, design, [*hunt(args.effort), *pins], keeps_mutant=keeps_mutant)["verdicts"]
-        return any(entry["new"] and needs_the_change(args.program, design, entry) for entry in entries)
+        result = run_job(args.program, design, [*hunt(args.effort), *pins], keeps_mutant=keeps_mutant)
+        new = (entry for entry in result["verdicts"] if entry["new"])
+        return has_cost(result) or any(needs_the_change(args.program, design, entry) for entry in new)
 
     if is_red(Design(model, FIXED)):
         sys.exit(f"the job fails for {model} with {' '.join(pins)} alone")

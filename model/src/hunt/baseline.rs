@@ -11,7 +11,7 @@ use fencepost_core::engine::limits::Limits;
 use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
-use super::triage::name;
+use super::triage::{Care, name};
 use super::{Entry, Hunt};
 use crate::cause::{Case, Cause, repaired};
 
@@ -89,14 +89,30 @@ impl Hunt<'_> {
     }
 
     /// Shrinks a result of [`Self::beyond_baseline`], and returns it with its cause if the change adds it.
-    pub(super) fn added(&self, case: &Case) -> Option<(Cause, Case, Compared)> {
+    pub(super) fn added(&self, case: &Case, care: Care) -> Option<(Cause, Case, Compared)> {
         // A long walk can fail to repeat because of steps that have nothing to do with its violation.
         let model = &case.config.instance;
         let script = model.shortened(&model.script(&case.path), case.property);
-        let short = self.beyond_baseline(&self.diagnoser.case(case.question.clone(), case.property, &script)?)?;
-        let (cause, least) = self.diagnoser.lowered_with_cause(&short);
-        let compared = self.baseline.as_ref()?.compared(self, (&cause, &least), Effect::Added, &self.diagnoser.limits);
-        (compared.effect == Effect::Added).then_some((cause, least, compared))
+        let short = self.beyond_baseline(&self.diagnoser.case(case.question.clone(), case.property, &script)?);
+        let added = |(cause, case): (Cause, Case)| {
+            let compared =
+                self.baseline.as_ref()?.compared(self, (&cause, &case), Effect::Added, &self.diagnoser.limits);
+            (compared.effect == Effect::Added).then_some((cause, case, compared))
+        };
+        // Shrinking a stored path without a known cause can end at another violation, which the baseline has too.
+        let whole = || {
+            let cause = (care == Care::Brief).then(|| self.diagnoser.diagnose(case).cause);
+            added((cause.filter(Cause::is_new)?, case.clone()))
+        };
+        short.and_then(|short| added(self.diagnoser.lowered_with_cause(&short))).or_else(whole)
+    }
+
+    /// True if the report would call this violation added.
+    pub(super) fn is_added(&self, case: &Case) -> bool {
+        self.baseline.as_ref().filter(|_| self.beyond_baseline(case).is_some()).is_some_and(|baseline| {
+            let cause = self.diagnoser.diagnose(case).cause;
+            baseline.compared(self, (&cause, case), Effect::Added, &self.diagnoser.limits).effect == Effect::Added
+        })
     }
 
     /// Gives each entry its comparison, and returns those of the baseline that the design may not have.

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use fencepost_core::engine::comparison::{Harm, Harmful, compare};
-use fencepost_core::registry::config::Question;
+use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::{Entry, Hunt};
@@ -14,6 +14,7 @@ use super::{Entry, Hunt};
 /// Each second of a hunt allows graphs of this many states, up to [`MOST_STATES`].
 const STATES_PER_SECOND: u64 = 20_000;
 const MOST_STATES: u64 = 400_000;
+const MEMBERS: &str = "members";
 
 pub(crate) struct Cost {
     /// The name of the user's design within the bounds.
@@ -29,8 +30,14 @@ impl Hunt<'_> {
         let is_added = |name| entries.iter().any(|entry| entry.is_added() && entry.properties.contains(&name));
         self.plan.compared.iter().take_while(|_| self.diagnoser.limits.stopped().is_none()).find_map(|bounds| {
             let named = Question::parse(&format!("{}/fixed/{bounds}", self.design.protocol)).ok()?;
-            let (question, own) =
-                self.within(Change::between(&self.general, &self.diagnoser.registry.configure(&named).ok()?))?;
+            let small = self.diagnoser.registry.configure(&named).ok()?;
+            let (mut question, _) = self.within(Change::between(&self.general, &small))?;
+            // Further members need not join, so a smaller group's cost is also the user's. Their graphs would be too large.
+            let members = |config: &ResolvedConfig| config.bound(MEMBERS)?.as_u64();
+            if let Some(fewer) = members(&small).filter(|fewer| Some(*fewer) < members(&self.design)) {
+                question.bounds.push((MEMBERS.to_owned(), fewer.to_string()));
+            }
+            let own = self.diagnoser.registry.configure(&question).ok()?;
             // Both sides have the user's settings, because only equal bounds have the same events.
             let other = self.diagnoser.registry.configure(&baseline.own(&question)).ok()?;
             (other.instance.name() != own.instance.name()).then_some(())?;

@@ -388,6 +388,9 @@ impl<'a> Hunt<'a> {
         let is_safe = sides().all(|side| !side.work().has_panicked);
         let mut fixed = self.baseline.as_ref().filter(|_| is_safe).map_or_default(|one| self.compare_with(one));
         let mut entries = self.entries();
+        if has_found_wanted && self.options.until.as_deref() == Some("new") && !entries.iter().any(Entry::is_new) {
+            self.cut_short("the violation that ended it has a known cause after all; leave out --until".to_owned());
+        }
         for all in [&mut entries, &mut fixed] {
             all.sort_by_key(|entry| {
                 let place = entry.cause().finding().map(fencepost_core::findings::Finding::rank);

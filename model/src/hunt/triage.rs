@@ -345,7 +345,7 @@ impl Hunt<'_> {
         if self.found().entry(&guessed).is_some_and(Entry::is_added) {
             return;
         }
-        if let Some(added) = self.beyond_baseline(&case).and_then(|own| self.added(&own)) {
+        if let Some(added) = self.beyond_baseline(&case).and_then(|own| self.added(&own, Care::Brief)) {
             return self.record_added(added, Care::Brief);
         }
         if about == Some(&guessed) {
@@ -368,7 +368,7 @@ impl Hunt<'_> {
         if !self.found().entry(&guessed).is_some_and(Entry::is_added)
             && let Some(own) = self.beyond_baseline(case)
             && self.found().is_due(format!("{guessed} beyond the baseline"), case)
-            && let Some(added) = self.added(&own)
+            && let Some(added) = self.added(&own, Care::Full)
         {
             self.record_added(added, Care::Full);
         }
@@ -436,7 +436,8 @@ impl Hunt<'_> {
     /// Enters a violation that the baseline does not have, or a smaller one that it does not have either.
     fn record_added(&self, (cause, case, compared): (Cause, Case, Compared), care: Care) {
         let smaller = self.entry(cause.clone(), case.clone(), &[], care).case;
-        let case = if self.beyond_baseline(&smaller).is_some() { smaller } else { case };
+        // The smaller one can be a known cause that the change only reaches a step earlier.
+        let case = if self.is_added(&smaller) { smaller } else { case };
         self.record(Entry { compared: Some(compared), ..Entry::new(cause, case) });
     }
 

@@ -34,6 +34,19 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
 }
 
 #[test]
+fn a_cost_shows_in_a_larger_group_too() {
+    let hunt = "hunt fencing/fixed --rule heartbeat_fields=all --set members=3 --effort 1 --fail-on new";
+    expect(&Folder::new(), hunt, 1, &["Added: the design violates group-epochs-monotonic"]);
+}
+
+/// With a follower, a known limit violates the same property in fewer steps.
+#[test]
+fn a_shorter_known_violation_does_not_hide_an_added_one() {
+    let hunt = "hunt compaction/fixed+stays-at-the-horizon --set replication.factor=2 --effort 1 --fail-on new";
+    expect(&Folder::new(), &format!("{hunt} --until new"), 1, &["Added: ", "tombstone-removed"]);
+}
+
+#[test]
 fn a_hunt_must_reach_the_fault_that_the_user_has_pinned() {
     expect(
         &Folder::new(),
