@@ -102,9 +102,11 @@ def reports_with_checksums(old: Path, model: Path, conformance: Path) -> None:
 
 def bug_names(old: Path, model: Path, conformance: Path) -> None:
     """The reports of commands that name a bug keep their keys, and have the program's version."""
+    # The sample has a warning, and so does a hunt with a fault that never occurs.
+    hunt = ["hunt", "fencing/fixed", "--rule=KIP-1251=undone", "--effort=1", "--set=commit_give_ups=1"]
     commands: dict[str, tuple[list[str | Path], int]] = {
         "check": ([model, "check", f"--config={BUG_NAMES}/questions/because-bug.yaml"], 0),
-        "hunt": ([model, "hunt", "fencing/fixed", "--rule=KIP-1251=undone", "--effort=1", "--until=new"], 1),
+        "hunt": ([model, *hunt], 1),
         "replay": ([conformance, "replay", "KIP-1251"], 0),
     }
     for name, (command, code) in commands.items():
@@ -126,7 +128,12 @@ def exports(old: Path, model: Path, conformance: Path) -> None:
 
 def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
     """The release's built-in stories give the results that they expect, and its saved histories take the same steps."""
-    run(old, model, "check", "model/stories")
+    changed = set()
+    for story in sorted(old.glob("model/stories/*.yaml")):
+        run(old, model, "check", story, "--json=story.json", codes=(0, 1))
+        if json.loads((old / "story.json").read_text())["exit_code"]:
+            changed.add((f"stories/{story.name}", STORIES.name))
+    require_corrected(STORIES.name, changed, "these stories' results changed")
     run(old, model, "check", STORIES / "questions/impossible-step.yaml", "--json=story.json")
     require_keys(STORIES / "story.json", old / "story.json")
     repeat: list[str | Path] = [conformance, "test", "--target=reference", "--saved-only"]

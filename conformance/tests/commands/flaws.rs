@@ -122,6 +122,13 @@ fn a_coordinators_accepted_flaw_hides_no_other() {
 }
 
 #[test]
+fn an_aborted_record_in_a_read_hides_no_lost_record() {
+    let flaws = [("\"shows-aborted\" in TRAITS", "True"), ("\"aborted-replaces\" in TRAITS", "True")];
+    let (_, harms) = LOGS.test(&Sandbox::new(), &flaws, "compaction/slip/aborted-data-mapped/s1/repaired");
+    assert_contains(&Vec::from_iter(harms).concat(), "0 k=v stays, because no committed record has replaced it");
+}
+
+#[test]
 fn a_report_shows_the_harm_that_the_list_lacks() {
     let refusal = "        for partition in request[\"offsets\"]:";
     let stores_refused =
