@@ -221,7 +221,7 @@ fn a_bug_says_whether_its_releases_were_run() {
     expect(&folder, "findings KIP-279", 0, &["showed it on 1.1.1, and not on 2.0.0"]);
     expect(&folder, "findings KAFKA-9133", 0, &["releases were only read from"]);
     expect(&folder, "gallery --out g KIP-279", 0, &[]);
-    assert!(read(&folder, "g/kafka-6361.html").contains("appeared on 1.1.1"));
+    assert!(read(&folder, "g/kafka-6361.html").contains("showed it on 1.1.1"));
 }
 
 #[test]
