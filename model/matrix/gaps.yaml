@@ -118,12 +118,12 @@ rows:
   - G4
   - G9
 - configuration: gaps/kafka-4.4/cleaned-and-deleted
-  unique: 5362
-  generated: 10025
+  unique: 5408
+  generated: 10018
   fails: {}
 - configuration: gaps/gaps-closed/cleaned-and-deleted
-  unique: 5723
-  generated: 10517
+  unique: 5758
+  generated: 10501
   fails: {}
 - configuration: gaps/kafka-4.4/leader-returns
   unique: 33710

@@ -1001,18 +1001,6 @@ rows:
   - P3'
   - P6a
   - P7b
-- configuration: replication/proposal-kept/one-election
-  unique: 225
-  generated: 474
-  fails: {}
-- configuration: replication/proposal-kept/expand-then-shrink
-  unique: 256
-  generated: 688
-  fails: {}
-  vacuous:
-  - P3'
-  - P6a
-  - P7b
 - configuration: replication/proposal-kept/skipped-epoch-during-a-fetch
   unique: 7116509
   generated: 41090325
@@ -1044,6 +1032,18 @@ rows:
     P4e: 15
   vacuous:
   - P7a
+- configuration: replication/proposal-kept/one-election
+  unique: 225
+  generated: 474
+  fails: {}
+- configuration: replication/proposal-kept/expand-then-shrink
+  unique: 256
+  generated: 688
+  fails: {}
+  vacuous:
+  - P3'
+  - P6a
+  - P7b
 labels_beyond_smoke:
 - '2.5 row 4: another epoch, ask again'
 - 1.4 recovery finds epochs in the records
