@@ -1,37 +1,50 @@
-//! The line on which a terminal shows what a long run is doing. It goes to standard error, and a pipe gets nothing.
+//! Shows on standard error what a long run is doing. A terminal gets one line that changes, and a log gets a line twice
+//! a minute.
 
+use std::io::Write;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressStyle};
 
 const TICK: Duration = Duration::from_millis(200);
+const LOG_PERIOD: Duration = Duration::from_secs(30);
 
 /// It keeps turning while the target is slow, and is erased when it is dropped.
-pub(super) struct Spinner(ProgressBar);
+pub(super) struct Spinner {
+    bar: ProgressBar,
+    /// The log's lines end when this is dropped.
+    _running: Sender<()>,
+}
 
 impl Spinner {
     pub(super) fn start(phase: &str) -> Self {
-        let spinner = Self(ProgressBar::no_length());
+        let (running, ended) = mpsc::channel();
+        let spinner = Self { bar: ProgressBar::no_length(), _running: running };
         spinner.phase(phase);
-        if !spinner.0.is_hidden() {
-            spinner.0.enable_steady_tick(TICK);
+        if spinner.bar.is_hidden() {
+            let mut lines = log_lines(spinner.bar.clone(), LOG_PERIOD, ended);
+            std::thread::spawn(move || lines.try_for_each(|line| writeln!(std::io::stderr(), "{line}")));
+        } else {
+            spinner.bar.enable_steady_tick(TICK);
         }
         spinner
     }
 
     pub(super) fn phase(&self, name: &str) {
+        self.bar.unset_length();
         self.show("{spinner} {elapsed} {wide_msg}", name);
     }
 
     /// Starts a phase in which [`Self::advance`] is called `count` times.
     pub(super) fn counted_phase(&self, name: &str, count: u64) {
-        self.0.set_position(0);
-        self.0.set_length(count);
+        self.bar.set_position(0);
+        self.bar.set_length(count);
         self.show("{spinner} {elapsed} {msg}: {pos}/{len}", name);
     }
 
     pub(super) fn advance(&self) {
-        self.0.inc(1);
+        self.bar.inc(1);
     }
 
     /// Yields `count` seeds from `first` on. What follows the last seed is the shrinking of its run's failures.
@@ -45,13 +58,43 @@ impl Spinner {
     }
 
     fn show(&self, template: &str, name: &str) {
-        self.0.set_style(ProgressStyle::with_template(template).expect("a valid template"));
-        self.0.set_message(name.to_owned());
+        self.bar.set_style(ProgressStyle::with_template(template).expect("a valid template"));
+        self.bar.set_message(name.to_owned());
     }
 }
 
 impl Drop for Spinner {
     fn drop(&mut self) {
-        self.0.finish_and_clear();
+        self.bar.finish_and_clear();
+    }
+}
+
+/// Waits for `period` before each line, so a short run has none.
+fn log_lines(bar: ProgressBar, period: Duration, ended: Receiver<()>) -> impl Iterator<Item = String> {
+    std::iter::from_fn(move || {
+        (ended.recv_timeout(period) == Err(RecvTimeoutError::Timeout)).then(|| {
+            let count = bar.length().map_or_default(|length| format!(": {}/{length}", bar.position()));
+            format!("[{} s] {}{count}", bar.elapsed().as_secs(), bar.message())
+        })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_log_names_the_current_phase_until_the_run_ends() {
+        let (running, ended) = mpsc::channel();
+        let spinner = Spinner { bar: ProgressBar::hidden(), _running: running };
+        let mut lines = log_lines(spinner.bar.clone(), Duration::ZERO, ended);
+        let mut next = || lines.next().map(|line| line.split_once(" s] ").expect("the seconds").1.to_owned());
+        spinner.counted_phase("Traces", 3);
+        spinner.advance();
+        assert_eq!(next().as_deref(), Some("Traces: 1/3"));
+        spinner.phase("Cleaning up");
+        assert_eq!(next().as_deref(), Some("Cleaning up"));
+        drop(spinner);
+        assert_eq!(next(), None);
     }
 }

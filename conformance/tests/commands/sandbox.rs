@@ -60,7 +60,8 @@ impl Sandbox {
     #[track_caller]
     pub(crate) fn run(&self, line: &str, exit: i32) -> String {
         let output = self.command(line).output().expect("a shell");
-        let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+        let [mut text, errors] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("UTF-8"));
+        text.extend(errors.split_inclusive('\n').filter(|line| !is_progress(line)));
         assert_eq!(output.status.code(), Some(exit), "{line}\n{text}");
         text
     }
@@ -80,6 +81,11 @@ impl Sandbox {
     pub(crate) fn replay(&self, mode: &str, arguments: &str, exit: i32) -> String {
         self.run(&format!("fencepost-conformance replay --target 'python3 faulty.py {mode}' {arguments}"), exit)
     }
+}
+
+/// Whether a run prints such lines depends on the machine's speed.
+fn is_progress(line: &str) -> bool {
+    line.strip_prefix('[').and_then(|rest| rest.split_once(" s] ")).is_some_and(|(time, _)| time.parse::<u32>().is_ok())
 }
 
 #[track_caller]

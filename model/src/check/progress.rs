@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::{Observer, Progress};
 use fencepost_core::engine::path::Indices;
+use fencepost_fixtures::program::counted;
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::schedule::Item;
@@ -137,6 +138,11 @@ struct Tally {
 const PERIOD: Duration = Duration::from_secs(5);
 
 impl Tally {
+    /// Starts each line.
+    fn finished(&self) -> String {
+        format!("[{} of {}]", self.done, counted(self.all, "configuration", "configurations"))
+    }
+
     fn line(&mut self, now: Instant, run: usize, name: &str, progress: Progress) -> Option<String> {
         self.unique.insert(run, progress.unique);
         (now >= self.due).then(|| {
@@ -144,10 +150,7 @@ impl Tally {
             let states = short(self.unique.values().sum());
             // The count stands still while a symbolic search evaluates the properties.
             let seconds = (now - self.start).as_secs();
-            format!(
-                "[{} of {}] {states} states after {seconds} s; {name} is at depth {}",
-                self.done, self.all, progress.depth
-            )
+            format!("{} {states} states after {seconds} s; {name} is at depth {}", self.finished(), progress.depth)
         })
     }
 }
@@ -159,8 +162,7 @@ impl Periodic {
 
     /// Prints a line at once, in the form of the others.
     pub(crate) fn say(&self, line: &str) {
-        let tally = self.tally();
-        let _ = writeln!(std::io::stderr(), "[{} of {}] {line}", tally.done, tally.all);
+        let _ = writeln!(std::io::stderr(), "{} {line}", self.tally().finished());
     }
 
     fn tally(&self) -> std::sync::MutexGuard<'_, Tally> {
@@ -171,7 +173,7 @@ impl Periodic {
 impl Watcher for Periodic {
     fn begin(&self, items: &[Item]) {
         self.tally().all = items.len();
-        let _ = writeln!(std::io::stderr(), "[0 of {}] checking", items.len());
+        self.say("checking");
     }
 
     fn progress(&self, run: usize, item: &Item, progress: Progress) {
@@ -229,5 +231,13 @@ mod tests {
             watcher.tally().line(start + Duration::from_secs(*second), 0, "a", Progress::default()).is_some()
         };
         assert_eq!((0..18).filter(prints).collect::<Vec<_>>(), [5, 10, 15]);
+    }
+
+    #[test]
+    fn a_line_says_what_it_counts() {
+        let start = Instant::now();
+        let mut tally = Tally { start, due: start, done: 1, all: 3, unique: BTreeMap::new() };
+        let line = tally.line(start, 0, "a", Progress::default()).expect("the line is due");
+        assert!(line.starts_with("[1 of 3 configurations] 0 states"), "{line}");
     }
 }
