@@ -146,7 +146,7 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
             bug.id
         ),
         "" => "Its releases were only read from Kafka's sources and issues. No run of them is recorded.".to_owned(),
-        results => format!("Kafka's code {results}. Its other releases were only read."),
+        results => format!("Kafka's code {results}. We have run no other release."),
     }
 }
 

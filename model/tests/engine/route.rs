@@ -54,6 +54,20 @@ fn a_bug_without_a_model_says_what_exists() {
 }
 
 #[test]
+fn a_step_whose_only_effect_is_its_response_shows_that_response() {
+    let text = words(&expect(&Folder::new(), "show KIP-279", 0, &[]));
+    let step = "9 A receives from B: OffsetsForLeaderEpoch for epoch 1 to B: OffsetsForLeaderEpoch response (end offset 2) 10 ";
+    assert!(text.contains(step), "{text}");
+}
+
+#[test]
+fn the_cleaners_view_of_a_tombstone_is_told_apart_from_the_propertys() {
+    let text = words(&expect(&Folder::new(), "show KAFKA-8522", 0, &[]));
+    assert!(text.contains("by the cleaner's rule, k=null has not expired"), "{text}");
+    assert!(text.contains("was due to go at time 2, but the cleaning round at time 2 kept it"), "{text}");
+}
+
+#[test]
 fn kip_279_names_the_epoch_and_the_follower_truncates() {
     let folder = Folder::new();
     let text = words(&expect(&folder, "show KIP-279", 0, &["Step 9 is the bug.", "epoch cache"]));

@@ -212,10 +212,13 @@ impl Timeline {
         frame.action.clone() + &sent.map_or_default(|sent| format!(", sent at step {sent}"))
     }
 
-    /// The messages that an actor sends by itself in this step. Its responses are shown when they arrive.
+    /// The messages that an actor sends in this step. A response is shown when it arrives, and also here if the step
+    /// has no other effect.
     #[must_use]
     pub fn requests(&self, step: usize) -> Vec<String> {
-        let sent = self.messages.iter().filter(|message| message.sent == step && self.frames[step].message.is_none());
+        let frame = &self.frames[step];
+        let is_shown = frame.message.is_none() || frame.scene.events.is_empty() && self.changes(step).is_empty();
+        let sent = self.messages.iter().filter(|message| message.sent == step && is_shown);
         sent.map(|message| format!("to {}: {}", self.lanes[message.dst], message.text)).collect()
     }
 

@@ -220,7 +220,7 @@ fn left_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option
             "L3" if aborted => ("not removed", "was aborted and survived a cleaning round".to_owned()),
             "L2" | "L4" if batch.is_control() == (property == "L4") && (2..=clock + 1).contains(&batch.late) => (
                 "overdue",
-                format!("expired at time {} and survived the cleaning round at time {clock}", batch.late - 1),
+                format!("was due to go at time {}, but the cleaning round at time {clock} kept it", batch.late - 1),
             ),
             "L6" if (1..=clock).contains(&batch.due) => (
                 "overdue",

@@ -36,7 +36,7 @@ pub(super) fn of_rewrite(scene: &mut Scene, protocol: &Compaction, old: &Broker,
         if clean > 0 {
             let state = if before + retention > clean { "has not expired" } else { "has expired" };
             scene.note(format!(
-                "{text} {state}: its segment was modified at time {before}, the last clean one at {clean}, and delete.retention.ms is {retention}"
+                "by the cleaner's rule, {text} {state}: its segment was modified at time {before}, the last clean one at {clean}, and delete.retention.ms is {retention}"
             ));
         }
         if after > before && removed(&old.log, &new.log).all(|(gone, ..)| gone != offset) {
