@@ -86,6 +86,11 @@ fn a_kip_keeps_its_table_within_your_own_bounds_conditions_and_walks() {
 }
 
 #[test]
+fn the_totals_do_not_print_the_id_of_a_known_limit() {
+    expect(&Folder::new(), "check KIP-534", 0, &["Known limit: No cleaning", "2 properties fixed, 1 left, 0 broken"]);
+}
+
+#[test]
 fn a_bound_applies_to_those_tables_of_a_kip_that_have_it() {
     let folder = Folder::new();
     for (bound, model) in [("elapses=5", "consumer"), ("preferred=B", "consumer"), ("preferred=2", "replication")] {

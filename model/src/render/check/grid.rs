@@ -2,6 +2,7 @@
 
 use indexmap::IndexSet;
 
+use crate::cause::{Cause, Diagnosis};
 use crate::check::outcome::Run;
 use crate::check::scope::Standing;
 use crate::render::steps::counted;
@@ -64,8 +65,8 @@ pub(super) struct Totals {
     broken: usize,
     /// The later design has no violation of these, but its search did not show that they hold.
     undecided: usize,
-    /// The names of the causes of those that are left.
-    causes: IndexSet<String>,
+    /// The names of the causes of those that are left. `None` stands for a cause without a name that people use.
+    causes: IndexSet<Option<String>>,
 }
 
 impl Totals {
@@ -83,7 +84,11 @@ impl Totals {
             [true, false] => self.undecided += 1,
             [_, true] => {
                 self.left += 1;
-                self.causes.extend(after.causes.get(id).and_then(crate::cause::Diagnosis::label));
+                let is_plain_limit = |cause: &Cause| {
+                    cause.limit().is_some_and(|limit| limit.report.is_none()) && cause.reported_finding().is_none()
+                };
+                let named = after.causes.get(id).filter(|one| !one.known().is_some_and(is_plain_limit));
+                self.causes.insert(named.and_then(Diagnosis::label));
             }
             _ => {}
         }
@@ -93,7 +98,8 @@ impl Totals {
     pub(super) fn text(&self) -> String {
         let Self { fixed, left, broken, undecided, causes } = self;
         let undecided = if *undecided == 0 { String::new() } else { format!(", {undecided} undecided") };
-        let cause = causes.first().filter(|_| causes.len() == 1).map_or_default(|cause| format!(" to {cause}"));
+        let only = causes.first().and_then(Option::as_ref).filter(|_| causes.len() == 1);
+        let cause = only.map_or_default(|cause| format!(" to {cause}"));
         format!(
             "{fixed} {} fixed, {left} left{cause}, {broken} broken{undecided}",
             if *fixed == 1 { "property" } else { "properties" }
