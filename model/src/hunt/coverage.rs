@@ -162,6 +162,8 @@ pub(crate) struct Coverage {
     pub(super) never_varied: Vec<String>,
     /// The names of the model's properties that no search exercised.
     pub(super) never_checked: Vec<&'static str>,
+    /// The configurations that were too large to compare the design's costs with the baseline's.
+    pub(super) costs_not_compared: BTreeSet<String>,
     pub(super) stored_paths: StoredPaths,
     occurred: Vec<&'static str>,
     not_checked: Vec<&'static str>,
@@ -252,6 +254,7 @@ impl Coverage {
         Self {
             never_varied: constant.collect(),
             never_checked: unchecked.map(|property| fullest.property_name(property.id)).chain(goals).collect(),
+            costs_not_compared: BTreeSet::new(),
             stored_paths: tally.stored,
             sizes: sizes.collect(),
             possible: [kinds, kinds * kinds.saturating_sub(1) / 2 + repeatable],

@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use fencepost_fixtures::program::counted;
+
 use super::coverage::{Coverage, Size, StoredPaths};
 use crate::render::check::scope;
 use crate::render::text::grouped;
@@ -15,7 +17,12 @@ impl Coverage {
         let sampled = first_of(&self.only_sampled, 2, "others").join(", ");
         let sampled = if sampled.is_empty() { sampled } else { format!("; only sampled: {sampled}") };
         let covered = format!("{exhausted} small configurations in full, and {walks} random runs{sampled}");
-        [covered, first_of(&absent, 3, "other faults").join(", ")]
+        let mut not_covered = first_of(&absent, 3, "other faults");
+        if !self.costs_not_compared.is_empty() {
+            let large = counted(self.costs_not_compared.len(), "larger configuration", "larger configurations");
+            not_covered.push(format!("the change's costs in {large}"));
+        }
+        [covered, not_covered.join(", ")]
     }
 
     /// Everything that was not covered. `fixes` is true if the searches had the fixes of the causes that were found.
@@ -32,6 +39,7 @@ impl Coverage {
             never_occurred,
             never_varied,
             never_checked,
+            costs_not_compared,
             stored_paths: StoredPaths { replayed, violating, searched, skipped, unfit },
             warnings,
             gaps,
@@ -98,6 +106,9 @@ impl Coverage {
         }
         if !never_checked.is_empty() {
             out += &wrapped("Never checked:", 2, never_checked.iter().map(ToString::to_string));
+        }
+        if !costs_not_compared.is_empty() {
+            out += &wrapped("Too large to compare the costs:", 2, costs_not_compared.iter().cloned());
         }
         if !gaps.is_empty() {
             let _ = write!(out, "Properties:\n{gaps}");

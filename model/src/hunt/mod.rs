@@ -411,13 +411,14 @@ impl<'a> Hunt<'a> {
         let spent: Duration = sides().map(|side| side.work().spent).sum();
         let cut = sides().find_map(|side| side.work().cut.clone());
         let failed_assertion = sides().find_map(|side| side.work().failed_assertion.clone());
-        let coverage = {
+        let mut coverage = {
             let work = self.work();
             Coverage::new(&self, &work.ladder, &work.tally)
         };
         let is_whole = is_safe && !has_found_wanted && cut.is_none();
+        let length = self.options.effort.unwrap_or(start.elapsed());
         let mut outcome = HuntResult {
-            cost: is_whole.then(|| self.cost(&entries, self.options.effort.unwrap_or(start.elapsed()))).flatten(),
+            cost: is_whole.then(|| self.cost(&entries, length, &mut coverage.costs_not_compared)).flatten(),
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             wanted: self.wanted.clone(),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),

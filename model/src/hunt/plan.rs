@@ -151,12 +151,16 @@ impl Plan {
         let implied = pins.iter().filter_map(|(key, value)| self.raises.get(&format!("{key}={value}")));
         let effective = implied.flat_map(|change| &change.0).fold(size.clone(), raise);
         let nodes = self
-            .sized_by
-            .first()
+            .nodes_key()
             .into_iter()
-            .flat_map(|key| (2..=MOST_NODES).map(|count| (key.clone(), count.to_string())));
+            .flat_map(|key| (2..=MOST_NODES).map(|count| (key.to_owned(), count.to_string())));
         let larger = nodes.map(|nodes| raise(effective.clone(), &nodes));
         std::iter::once(effective.clone()).chain(larger).find(is_valid).unwrap_or_else(|| size.clone())
+    }
+
+    /// The key that counts the brokers or members.
+    pub(super) fn nodes_key(&self) -> Option<&str> {
+        self.sized_by.first().map(String::as_str)
     }
 
     /// True if a size or a fault gives a key this value.

@@ -6,7 +6,7 @@ use fencepost_core::engine::simulate::Random;
 use fencepost_core::registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
-use super::{Hunt, HuntResult};
+use super::{Entry, Hunt, HuntResult};
 use crate::check::effects::without_each_rule;
 
 /// A rule's effect is sought on these walks in each set of bounds, or in this many states of a violation's bounds.
@@ -41,6 +41,16 @@ impl Hunt<'_> {
             let own = own.instance.with_walks(String::new(), walks);
             own.differs_from(self.diagnoser.registry.configure(&other).ok()?.instance.as_ref(), &limits).ok()
         };
-        fixed.chain(drawn).chain(stored).any(|one| differs(one) == Some(true))
+        outcome.fixed.iter().any(|entry| self.needs_the_rule(entry, without) == Some(true))
+            || fixed.chain(drawn).chain(stored).any(|one| differs(one) == Some(true))
+    }
+
+    /// True if the steps of the baseline's violation are harmless only with the rule. A long path can lie beyond the
+    /// searches for an effect.
+    fn needs_the_rule(&self, entry: &Entry, without: &ResolvedConfig) -> Option<bool> {
+        let (own, _) = self.within(entry.bounds())?;
+        let other = Question { rules: without.changed_rules.clone(), ..own.clone() };
+        let [with, without] = [own, other].map(|question| self.diagnoser.moved(&entry.case, question).is_some());
+        Some(without && !with)
     }
 }

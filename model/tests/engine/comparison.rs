@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use crate::answers::words;
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
@@ -31,6 +32,38 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
     let hunt = format!("hunt controller/4.4 --rule deletion_waits_for_fenced=true {HUNT}");
     expect(&folder, &hunt, 1, &["fixes 1 bug and adds 1", "ends without a response to DeleteRecords"]);
     assert!(folder.report()["cost"]["events"].is_array() && read(&folder, "j").contains("<failure"));
+}
+
+#[test]
+fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
+    let folder = Folder::new();
+    let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}");
+    let text = words(&expect(&folder, &hunt, 0, &[]));
+    let skipped = folder.report()["coverage"]["costs_not_compared"].as_array().expect("a list").len();
+    assert!(skipped > 1 && text.contains(&format!("the change's costs in {skipped} larger configurations")), "{text}");
+    assert!(read(&folder, "j").contains("Too large to compare the costs:"));
+}
+
+#[test]
+fn a_question_that_tests_nothing_is_an_error_in_its_first_line_too() {
+    let text = expect(&Folder::new(), "check compaction/4.4/general:replicas=2 --rule offset_index=per-append", 2, &[]);
+    assert!(text.starts_with("ERROR  compaction/") && !text.contains("FAIL  "), "{text}");
+}
+
+#[test]
+fn a_spare_broker_hides_no_cost() {
+    for brokers in [3, 4] {
+        let hunt = format!("hunt controller/4.4 --rule election_completes_reassignment=true --set brokers={brokers}");
+        expect(&Folder::new(), &format!("{hunt} {HUNT}"), 1, &["Added: the design loses a record"]);
+    }
+}
+
+/// Kafka 3.9.0 and 4.0.0 have this rule, and return no aborted record in the finding's steps.
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_rule_that_fixes_a_long_counterexample_has_taken_effect() {
+    let hunt = format!("hunt compaction/4.4 --rule offset_index=per-append {HUNT}");
+    expect(&Folder::new(), &hunt, 0, &["fixes 1 bug and adds 0", "follower-hides-abort"]);
 }
 
 #[test]

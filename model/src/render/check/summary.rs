@@ -216,7 +216,12 @@ impl<'a> Summary<'a> {
     /// One question's answer.
     pub(super) fn question(&self, answer: &Answer<'_>, verbose: bool) -> String {
         let Answer { run, heading, problems, violations, .. } = answer;
-        let mut out = format!("{}  {heading}\n", if run.passes() { "PASS" } else { "FAIL" });
+        let word = match run.judged.untested {
+            Some(_) => "ERROR",
+            None if run.passes() => "PASS",
+            None => "FAIL",
+        };
+        let mut out = format!("{word}  {heading}\n");
         match &run.failed_assertion {
             Some(failed) => out += &failed.to_string(),
             // A command must stay on one line.
