@@ -135,7 +135,7 @@ models:
     needs: [programs]
     run: python3 .ci/checks/release_hunts.py --model "$FENCEPOST_MODEL" --seed "$SEED" {}
   proposal:
-    guards: The edits in the guide "Check a proposal" apply, compile and give its results.
+    guards: The edits in the guide "Change a model" apply, compile and give its results.
     pages: [docs/guide/change-a-model.md]
     run: python3 docs/tools/check_proposal.py
   starters:
