@@ -34,7 +34,7 @@ class Census:
         self.plays: Counter[str] = Counter()
         self.uncompared: Counter[str] = Counter()
 
-    def plant(self, mutants: list[str], trace: Recording) -> None:
+    def plant(self, mutants: list[str], trace: Recording, is_retry: bool = False) -> None:
         """Plants the mutants together, and halves the group while responses differ. Only a lone mutant is killed."""
         responses = self.kafka.play(mutants, trace)
         if responses == trace.responses:
@@ -48,11 +48,13 @@ class Census:
             self.killers[mutants[0]] = trace.name
             note = "" if responses[-1] else " (no response)"
             print(f"{mutants[0]} is killed by {trace.name}{note}", file=sys.stderr)
+        elif is_retry:
+            sys.exit(f"{mutants[0]} damages the driver, which then fails {trace.name} without a mutant")
         else:
             self.kafka.restart()
             if not self.kafka.is_sound(trace):
                 sys.exit(f"{trace.name} does not repeat its result without a mutant")
-            self.plant(mutants, trace)
+            self.plant(mutants, trace, is_retry=True)
 
     def try_alone(self, mutant: str, protocol: str, known_killer: str | None) -> None:
         """Prefers the known killer, then the killers in the same method, then the protocol's widest traces."""

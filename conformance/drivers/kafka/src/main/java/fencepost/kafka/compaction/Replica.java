@@ -152,7 +152,9 @@ final class Replica {
             manager.abortCleaning(PARTITION);
             return;
         }
-        CompletableFuture<Void> abort = CompletableFuture.runAsync(() -> manager.abortCleaning(PARTITION));
+        // On two cores the common pool has one thread, which an abort that never ends would take from every later trace.
+        CompletableFuture<Void> abort =
+                CompletableFuture.runAsync(() -> manager.abortCleaning(PARTITION), task -> Thread.ofPlatform().daemon().start(task));
         while (!isAborted() && !abort.isDone()) {
             LockSupport.parkNanos(ABORT_POLL_NANOS);
         }
