@@ -14,7 +14,7 @@ if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
 else
   # The workspace's other crates only run unit tests, and cannot be packaged.
-  crates=(outline fixtures reference core model conformance)
+  crates=(outline fixtures run reference core model conformance)
   cargo package --quiet --no-verify "${crates[@]/#/--package=fencepost-}" \
     --manifest-path "$work/$name/Cargo.toml" --target-dir "$work/$name/target"
   for crate in "${crates[@]}"; do
@@ -26,6 +26,7 @@ else
     CARGO_PROFILE_DEV_DEBUG=false "${install[@]}" --debug --path "$work/packages/$crate" \
       --config "patch.crates-io.fencepost-fixtures.path='$work/packages/fixtures'" \
       --config "patch.crates-io.fencepost-outline.path='$work/packages/outline'" \
+      --config "patch.crates-io.fencepost-run.path='$work/packages/run'" \
       --config "patch.crates-io.fencepost-core.path='$work/packages/core'" \
       --config "patch.crates-io.fencepost-reference.path='$work/packages/reference'"
   done

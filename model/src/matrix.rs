@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 
 use fencepost_core::engine::protocol::Walks;
 use fencepost_fixtures::error::Place;
-use fencepost_fixtures::program::{Outputs, write_file};
 use fencepost_fixtures::yaml;
+use fencepost_run::{Outputs, write_file};
 use serde::{Deserialize, Serialize};
 
 /// The names of the configurations in the first release, one per line. Matrix files from that release have no rows for any

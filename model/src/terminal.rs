@@ -3,7 +3,8 @@
 use std::io::{self, Write};
 
 use fencepost_core::engine::program;
-use fencepost_fixtures::program::{ignore_closed_pipe, printable};
+use fencepost_fixtures::program::printable;
+use fencepost_run::ignore_closed_pipe;
 
 /// Writes to standard output. A closed pipe is not an error, so that the command still exits with its verdict.
 pub(crate) fn print(text: impl AsRef<[u8]>) -> io::Result<()> {

@@ -1,9 +1,10 @@
 //! The exit code of a run, the reasons for it, and the conclusion in a sentence. Every format shows the same.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
-use fencepost_fixtures::program::{UNFINISHED, counted};
+use fencepost_fixtures::program::counted;
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_run::UNFINISHED;
+use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use super::diagnosis::{BugResult, KipResult, KipStatus};
 use super::{Assessment, TargetKind, Word};

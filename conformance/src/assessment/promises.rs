@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::program::counted;
-use fencepost_fixtures::program::ledger::Ledger;
 use fencepost_fixtures::{Protocol, TraceId};
+use fencepost_run::ledger::Ledger;
 use serde::Serialize;
 
 use super::kips::Criterion;

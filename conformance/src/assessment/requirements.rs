@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::program::ledger::Ledger;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Fixture, Protocol, ReadError, TraceId, corpus};
+use fencepost_run::ledger::Ledger;
 
 use super::promises::Judged;
 use super::{Assessment, TargetKind};
@@ -71,11 +71,11 @@ impl Requirements {
     }
 
     /// The arguments of `serve --group`, and the user's files among the `scenarios` that they have selected.
-    pub(crate) fn of_scenarios(arguments: &[String], scenarios: &[Scenario]) -> Self {
+    pub(crate) fn of_scenarios(arguments: &[String], scenarios: &[Scenario], list: Option<&Path>) -> Self {
         let own = scenarios.iter().filter_map(|scenario| Some((scenario.file.clone()?, vec![scenario.id.clone()])));
         let files: BTreeMap<_, _> = own.collect();
         let others = arguments.iter().filter(|argument| !files.contains_key(*argument)).map(|argument| {
-            let selected = scenarios::select(std::slice::from_ref(argument)).unwrap_or_default();
+            let selected = scenarios::select(std::slice::from_ref(argument), list).unwrap_or_default();
             (argument.clone(), selected.into_iter().map(|scenario| scenario.id).collect())
         });
         Self { arguments: others.collect(), files, ..Self::default() }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
-use fencepost_fixtures::program::{interruption_flag, limit_shutdown};
+use fencepost_run::{interruption_flag, limit_shutdown};
 
 use super::output::refuse_text;
 use super::target::{TargetArgs, seconds};

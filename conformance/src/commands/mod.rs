@@ -23,7 +23,7 @@ mod verify_log;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, Subcommand};
-use fencepost_fixtures::program::{ignore_closed_pipe, limit_shutdown};
+use fencepost_run::{ignore_closed_pipe, limit_shutdown};
 
 use crate::exit::Exit;
 use output::fail;

@@ -3,8 +3,8 @@
 use std::io::{self, Write as _};
 use std::path::Path;
 
-use fencepost_fixtures::program::ignore_closed_pipe;
-use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
+use fencepost_run::ignore_closed_pipe;
+use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use crate::exit::Exit;
 use crate::report::printable_lines;

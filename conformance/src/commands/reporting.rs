@@ -1,13 +1,12 @@
 //! The flags and steps that all commands with a verdict per trace share: the expectation list, reports and exit code.
 
-use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 
 use clap::{Args, ValueEnum};
-use fencepost_fixtures::program::ledger::Conclusion;
-use fencepost_fixtures::program::{
-    Outputs, earlier_reports, interruption_flag, with_checksum, write_interim_report, write_report,
+use fencepost_run::ledger::Conclusion;
+use fencepost_run::{
+    Outputs, earlier_reports, interruption_flag, lock_folder_of, with_checksum, write_interim_report, write_report,
 };
 
 use super::output::{cannot_write, color, fail, print, refuse_text};
@@ -48,6 +47,10 @@ pub(super) struct ReportArgs {
 impl ReportArgs {
     pub(super) fn has_list(&self) -> bool {
         self.expect.is_some()
+    }
+
+    pub(super) fn list_file(&self) -> Option<&Path> {
+        self.expect.as_deref()
     }
 
     /// The list, whose errors [`run_and_report`] has reported before the run.
@@ -148,15 +151,6 @@ fn read_list(path: &Path, may_be_new: bool) -> Result<Expectations, String> {
     }
     refuse_text("--expect", path)?;
     Expectations::read(path).map_err(|error| error.to_string())
-}
-
-/// Waits until no other run updates a list in this folder, and keeps them waiting until the result is dropped. An update
-/// replaces the file, so the file itself cannot hold the lock. A file system without locks gets none.
-fn lock_folder_of(path: &Path) -> Option<File> {
-    let path = path.canonicalize().or_else(|_| std::path::absolute(path)).ok()?;
-    let folder = File::open(path.parent()?).ok()?;
-    rustix::io::retry_on_intr(|| rustix::fs::flock(&folder, rustix::fs::FlockOperation::LockExclusive)).ok()?;
-    Some(folder)
 }
 
 /// Returns the updated list, and adds a note for everything that the update removed.

@@ -18,8 +18,8 @@ use std::time::Instant;
 
 use clap::{ArgGroup, Args};
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::program::ledger::Conclusion;
-use fencepost_fixtures::program::{Outputs, interruption_flag};
+use fencepost_run::ledger::Conclusion;
+use fencepost_run::{Outputs, interruption_flag};
 
 use self::judges::Judges;
 use self::plan::Plan;
@@ -123,8 +123,9 @@ fn run(arguments: &TestArgs) -> Result<Assessment, Vec<String>> {
     let (start, spinner) = (Instant::now(), Spinner::start("Starting the target"));
     let promises = Mode::all().into_iter().flat_map(|mode| mode.promises).chain(&LOG_PROMISES).chain(&COMPARISONS);
     check_allowed(&arguments.allow, promises.map(|promise| promise.name).collect()).map_err(|error| [error])?;
-    let selection = Selection::read(&arguments.saved)?;
-    if !arguments.saved_only {
+    let selection = Selection::read(&arguments.saved, arguments.report.list_file())?;
+    // Most runs of saved files write nothing, so they may have a read-only folder.
+    if !arguments.saved_only || !arguments.out.is_dir() {
         Outputs::default().claim_folder(&arguments.out).map_err(|error| [cannot_write(&arguments.out, &error)])?;
     }
     let driver = launcher(&arguments.target, &interruption_flag()).map_err(|error| [error])?;

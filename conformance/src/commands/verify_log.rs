@@ -6,10 +6,9 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::Args;
-use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
-use fencepost_fixtures::program::{
-    Outputs, UNFINISHED, interruption_flag, printable, with_checksum, write_interim_report, write_report,
-};
+use fencepost_fixtures::program::printable;
+use fencepost_run::ledger::{Cause, Conclusion, Ledger};
+use fencepost_run::{Outputs, UNFINISHED, interruption_flag, with_checksum, write_interim_report, write_report};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 

@@ -19,6 +19,14 @@ pub(crate) fn history_name(seed: u64, index: usize) -> String {
     if index == 0 { seed.to_string() } else { format!("{seed}.{index}") }
 }
 
+fn is_history_name(word: &str) -> bool {
+    let (seed, index) = word.split_once('.').unwrap_or((word, "0"));
+    match (seed.parse(), index.parse()) {
+        (Ok(seed), Ok(index)) => history_name(seed, index) == word,
+        _ => word == ANY_HISTORY,
+    }
+}
+
 fn key(harm: &str, bug: Option<&str>) -> String {
     bug.map_or_else(|| harm.to_owned(), |bug| format!("{harm} ({bug})"))
 }
@@ -26,6 +34,18 @@ fn key(harm: &str, bug: Option<&str>) -> String {
 impl Harms {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// Refuses a word that names no history, because the list would silently not accept the intended one.
+    pub(crate) fn checked(self) -> Result<Self, String> {
+        for (harm, names) in &self.0 {
+            if let Some(word) = names.split_whitespace().find(|word| !is_history_name(word)) {
+                return Err(format!(
+                    "harms: `{word}` is not the number of a history, in \"{harm}\". Separate numbers such as 3 and 3.1 by spaces, or write `{ANY_HISTORY}`"
+                ));
+            }
+        }
+        Ok(self)
     }
 
     /// `bug` is the Kafka bug that has this harm and this cause.
@@ -62,5 +82,17 @@ impl Harms {
             }
         }
         found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_names_of_histories_are_accepted() {
+        let is_accepted = |names: &str| Harms([("harm".to_owned(), names.to_owned())].into()).checked().is_ok();
+        assert!(["0 0.1 17", "any"].into_iter().all(is_accepted));
+        assert!(!["0, 0.1", "all", "1-3", "01", "1.0"].into_iter().any(is_accepted));
     }
 }

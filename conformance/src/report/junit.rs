@@ -2,9 +2,8 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::printable;
-use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
+use fencepost_run::junit::{self, Case, Status, Suite};
 
-use super::printable_lines;
 use crate::assessment::Assessment;
 use crate::replay::result::{Source, TraceResult};
 use crate::replay::verdict::Verdict;
@@ -12,9 +11,7 @@ use crate::replay::verdict::Verdict;
 /// Renders a run as a `JUnit` XML document.
 pub(crate) fn render(assessment: &Assessment) -> String {
     let run = &assessment.run;
-    let mut report = Report::new(format!("fencepost-conformance: {}", printable(&run.hello.title())));
-    report.set_time(run.elapsed);
-    report.add_test_suites(run_suite(assessment));
+    let mut suites = Vec::from_iter(run_suite(assessment));
     let mut notes = assessment.notes.clone();
     notes.extend(run.results.iter().filter_map(TraceResult::outcome_line));
     if let Some(tested) = &assessment.tested {
@@ -23,65 +20,44 @@ pub(crate) fn render(assessment: &Assessment) -> String {
     }
     notes.extend(assessment.diagnosis.lines());
     for protocol in Protocol::ALL {
-        let mut suite = TestSuite::new(protocol.name());
-        let cases = assessment.reported().filter(|result| result.protocol == protocol);
-        suite.add_test_cases(cases.map(|result| case(assessment, result)));
-        if !notes.is_empty() {
-            suite.set_system_out(printable_lines(&notes.join("\n")));
-        }
-        if suite.tests > 0 {
-            report.add_test_suite(suite);
-        }
+        let results = assessment.reported().filter(|result| result.protocol == protocol);
+        let cases = results.map(|result| case(assessment, result)).collect();
+        suites.push(Suite { output: notes.join("\n"), ..Suite::new(protocol.name(), cases) });
     }
-    report.to_string().expect("writing XML to a string does not fail")
+    junit::render(&format!("fencepost-conformance: {}", run.hello.title()), run.elapsed, &suites)
 }
 
-fn run_suite(assessment: &Assessment) -> Option<TestSuite> {
+fn run_suite(assessment: &Assessment) -> Option<Suite> {
     let problems = assessment.problems();
-    let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
-    status.set_message(printable(problems.first()?)).set_description(printable_lines(&problems.join("\n")));
-    let mut case = TestCase::new(if assessment.tested.is_some() { "test" } else { "replay" }, status);
-    case.set_classname("run");
-    let mut suite = TestSuite::new("run");
-    suite.add_test_case(case);
-    Some(suite)
+    let name = if assessment.tested.is_some() { "test" } else { "replay" };
+    let case = Case::new(name, Status::Error).because(problems.first()?, problems.join("\n"));
+    Some(Suite::new("run", vec![case]))
 }
 
-fn case(assessment: &Assessment, result: &TraceResult) -> TestCase {
-    let skipped = |message: &str| {
-        let mut status = TestCaseStatus::skipped();
-        status.set_message(printable(message));
-        status
-    };
-    let failed = |kind, message: &str, description: &str| {
+fn case(assessment: &Assessment, result: &TraceResult) -> Case {
+    let with = |status| Case { time: result.elapsed, ..Case::new(result.id.as_str(), status) };
+    let failed = |status, message: &str, details: &str| {
         if assessment.is_listed(result) {
-            return skipped(&format!("expected deviation at {message}"));
+            return with(Status::Skipped).because(format!("expected deviation at {message}"), "");
         }
-        let mut status = TestCaseStatus::non_success(kind);
-        status.set_message(printable(message)).set_description(printable_lines(description));
-        status
+        with(status).because(message, details)
     };
-    let status = match result.verdict() {
-        Verdict::Passed | Verdict::KnownBug { .. } => TestCaseStatus::success(),
+    match result.verdict() {
+        Verdict::Passed | Verdict::KnownBug { .. } => with(Status::Passed),
         Verdict::Failed(failure) => {
             let is_check = matches!(result.source, Source::Smoke | Source::Promise { .. });
             let message = if is_check { failure.headline() } else { format!("{}: {}", failure.at, failure.message()) };
-            let steps = super::failure::lines(failure, usize::MAX).into_iter().filter(|_| !is_check);
-            let lines = steps.chain(assessment.remarks(result)).chain(assessment.repetition(result));
-            let lines: Vec<_> = lines.map(|line| printable(&line)).collect();
-            failed(NonSuccessKind::Failure, &message, &lines.join("\n"))
+            let mut lines = if is_check { Vec::new() } else { super::failure::lines(failure, usize::MAX) };
+            lines.extend(assessment.remarks(result));
+            lines.extend(assessment.repetition(result));
+            let lines: Vec<_> = lines.iter().map(|line| printable(line)).collect();
+            failed(Status::Failed, &message, &lines.join("\n"))
         }
-        Verdict::Broken(breakdown) => {
-            failed(NonSuccessKind::Error, &breakdown.fault.message, &breakdown.fault.standard_error)
-        }
+        Verdict::Broken(breakdown) => failed(Status::Error, &breakdown.fault.message, &breakdown.fault.standard_error),
         Verdict::Inconclusive(reason) if result.verdict().loss().is_some() => {
-            failed(NonSuccessKind::Error, &reason.to_string(), "")
+            failed(Status::Error, &reason.to_string(), "")
         }
-        Verdict::Inconclusive(reason) => skipped(&format!("inconclusive: {reason}")),
-        Verdict::NotRun => skipped("not run"),
-    };
-    let mut case = TestCase::new(result.id.as_str(), status);
-    case.set_classname(result.protocol.name());
-    case.set_time(result.elapsed);
-    case
+        Verdict::Inconclusive(reason) => with(Status::Skipped).because(format!("inconclusive: {reason}"), ""),
+        Verdict::NotRun => with(Status::Skipped).because("not run", ""),
+    }
 }

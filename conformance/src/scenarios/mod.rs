@@ -26,7 +26,7 @@ pub(crate) type Partitions = BTreeSet<Partition>;
 
 /// A scenario for `fencepost-conformance serve --group`. It starts and ends with a client that owns partitions 0 and 1,
 /// and has read and committed both. Another member owns every partition that the client does not.
-#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Scenario {
     /// A lowercase path, as in `group/late-fetch`.
@@ -69,7 +69,7 @@ pub(crate) enum GroupProtocol {
 }
 
 /// A Kafka release from 4.0, such as `4.2`, `kafka-4.3.1` or `latest`.
-#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 #[schemars(extend("type" = ["string", "number"]))]
 pub(crate) struct CoordinatorRelease(#[schemars(with = "String")] pub(crate) KafkaRelease);
@@ -115,7 +115,7 @@ pub(crate) enum RaceError {
     RebalanceInProgress,
 }
 
-#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum Step {
     /// Makes these partitions the client's target, and starts a rebalance.
@@ -165,7 +165,7 @@ pub(crate) enum Step {
 }
 
 /// Records to append. With any of the optional keys, they are one batch.
-#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Produce {
     pub(crate) partition: Partition,
@@ -197,7 +197,7 @@ fn listed<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Partition
     partitions.ok_or_else(|| serde::de::Error::custom("the step has no value; write `[]` for no partitions"))
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Selector {
     pub(crate) request: RequestKind,
@@ -233,7 +233,7 @@ pub(crate) enum RequestKind {
     Fetch,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Fault {
     pub(crate) request: RequestKind,
@@ -268,7 +268,7 @@ pub(crate) enum InjectedError {
     NotCoordinator,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Condition {
     /// The client owns exactly its target.

@@ -1,10 +1,9 @@
 //! Finds and reads scenarios, and rejects those that cannot be played.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-use std::{fs, io};
+use std::path::Path;
 
-use fencepost_fixtures::program::{pattern, read_text};
+use fencepost_fixtures::program::{input_files, is_same_file, pattern, read_text};
 use fencepost_fixtures::yaml;
 
 use super::built_in::candidates;
@@ -14,12 +13,10 @@ use super::{
 
 /// The most steps in a scenario, with every `repeat` written out.
 const STEPS_LIMIT: usize = 1000;
-/// The deepest subfolder that is read. A loop of links has no end.
-const DEPTH_LIMIT: usize = 16;
 
 /// Reads the scenarios that `arguments` name, or all built-in ones. An argument is a file, a directory, or a built-in
-/// id or pattern. Returns every error.
-pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>> {
+/// id or pattern. `list` is the expectation list, which may lie in a directory. Returns every error.
+pub(crate) fn select(arguments: &[String], list: Option<&Path>) -> Result<Vec<Scenario>, Vec<String>> {
     let is_selected = |scenario: &&Scenario| {
         let matches = |argument: &String| names_built_in(argument) && pattern::matches(argument, scenario.id.as_str());
         arguments.is_empty() || arguments.iter().any(matches)
@@ -28,10 +25,18 @@ pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>>
     let mut scenarios: Vec<Scenario> = built_in().iter().chain(named).filter(is_selected).cloned().collect();
     let (mut paths, mut errors) = (BTreeSet::new(), Vec::new());
     for argument in arguments.iter().filter(|argument| !names_built_in(argument)) {
-        match files(Path::new(argument), DEPTH_LIMIT) {
-            Ok(found) if found.is_empty() => errors.push(format!("{argument}: the directory has no .yaml file")),
-            Ok(found) => paths.extend(found),
-            Err(error) => errors.push(format!("{argument}: no built-in scenario has this id, and as a path: {error}")),
+        match input_files(Path::new(argument)) {
+            Ok(mut found) => {
+                found.retain(|file| !list.is_some_and(|list| is_same_file(file, list)));
+                if found.is_empty() {
+                    errors.push(format!("{argument}: the directory has no .yaml file"));
+                }
+                paths.extend(found);
+            }
+            Err(error) if Path::new(argument).exists() => errors.push(error.to_string()),
+            Err(error) => {
+                errors.push(format!("{argument}: no built-in scenario has this id, and as a path: {}", error.source));
+            }
         }
     }
     for path in paths {
@@ -46,31 +51,9 @@ pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>>
     if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
 }
 
-/// `None` for the file of a built-in scenario, as in a clone of fencepost.
+/// `None` for an unchanged copy of a built-in scenario, as in a clone of fencepost.
 fn users_file(path: &Path, scenario: &Scenario) -> Option<String> {
-    let is_ours = path.components().any(|part| part.as_os_str() == "scenarios")
-        && built_in().iter().any(|known| known.id == scenario.id);
-    (!is_ours).then(|| path.display().to_string())
-}
-
-fn files(path: &Path, depth: usize) -> io::Result<Vec<PathBuf>> {
-    if !fs::metadata(path)?.is_dir() {
-        return Ok(vec![path.to_owned()]);
-    }
-    let depth = depth.checked_sub(1).ok_or_else(|| io::Error::other("its subfolders are nested too deeply"))?;
-    let mut found = Vec::new();
-    for entry in fs::read_dir(path)? {
-        let (name, path) = entry.map(|entry| (entry.file_name(), entry.path()))?;
-        if path.is_dir() && !name.as_encoded_bytes().starts_with(b".") {
-            found.extend(files(&path, depth)?);
-        } else if path
-            .extension()
-            .is_some_and(|extension| extension.eq_ignore_ascii_case("yaml") || extension.eq_ignore_ascii_case("yml"))
-        {
-            found.push(path);
-        }
-    }
-    Ok(found)
+    (!built_in().contains(scenario)).then(|| path.display().to_string())
 }
 
 fn read(path: &Path) -> Result<Scenario, String> {

@@ -12,8 +12,8 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Counted;
 use fencepost_core::registry::config::ResolvedConfig;
 use fencepost_core::registry::{ModelInstance, Registry};
-use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
+use fencepost_run::ledger::Conclusion;
 use serde_json::{Value, json};
 
 use super::counterexample::Counterexample;

@@ -6,7 +6,7 @@ use std::fmt;
 use fencepost_core::engine::limits::StopReason;
 use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::registry::Entry;
-use fencepost_fixtures::program::ledger::{Cause, Ledger};
+use fencepost_run::ledger::{Cause, Ledger};
 use indexmap::IndexMap;
 use serde::Serialize;
 

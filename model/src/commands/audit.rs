@@ -7,7 +7,7 @@ use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::protocol::Tier;
 use fencepost_core::registry::Registry;
 use fencepost_fixtures::program::counted;
-use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
+use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use crate::error::CliError;
 use crate::output::graph;

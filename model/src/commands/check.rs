@@ -12,8 +12,8 @@ use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::engine::state_space::StateSpace;
 use fencepost_core::registry::config::{MAX_WALK_STEPS, Question};
 use fencepost_core::registry::{ModelInstance, Registry};
-use fencepost_fixtures::program::Outputs;
-use fencepost_fixtures::program::ledger::Conclusion;
+use fencepost_run::Outputs;
+use fencepost_run::ledger::Conclusion;
 
 use super::checkout;
 use crate::check::outcome::CheckResult;
@@ -155,7 +155,7 @@ impl Arguments {
             print(format!("{:#}\n", question_file::schema(registry)?))?;
             return Ok(None);
         }
-        let is_file = |argument: &mut String| question_files::is_question(argument, registry);
+        let is_file = |argument: &mut String| question_files::is_question(argument);
         let files: Vec<_> = self.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.overrides.files.extend(files);
         if self.list || self.print_config {

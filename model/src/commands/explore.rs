@@ -22,7 +22,7 @@ use crate::render::trace;
 use crate::request::limits::{LimitArgs, Watchdog, threads};
 use crate::request::overrides::Overrides;
 use crate::request::own_steps::OwnSteps;
-use crate::request::question_files::{files_in, is_question};
+use crate::request::question_files::files_in;
 use crate::request::scenario::{Request, Scenario};
 use crate::request::selection::{self, Search, Selection, without_stored_results};
 use crate::request::{advice, cell};
@@ -91,7 +91,7 @@ impl Arguments {
             search::run(instance, limits, threads(None));
             return Ok(0);
         }
-        let folder = self.config.take_if(|name| Path::new(name).is_dir() && is_question(name, registry));
+        let folder = self.config.take_if(|name| Path::new(name).is_dir());
         self.overrides.files.extend(folder.map(PathBuf::from));
         self.config.iter_mut().for_each(|name| self.overrides.take_file(name));
         let report = self.config.take_if(|name| is_report(name));

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use fencepost_core::registry::{Registry, UnknownName, matches};
-use fencepost_fixtures::program::ledger::Conclusion;
+use fencepost_run::ledger::Conclusion;
 
 use super::checkout;
 use crate::bugs::Known;

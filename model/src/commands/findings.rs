@@ -9,10 +9,9 @@ use fencepost_core::engine::keys::About;
 use fencepost_core::findings::{Finding, terms};
 use fencepost_core::registry::config::{Question, key_and_value};
 use fencepost_core::registry::{GENERAL, Registry, UnknownName};
-use fencepost_fixtures::program::{
-    Encoding, Outputs, UNFINISHED, decode, printable, read_bytes, write_interim_report, write_report,
-};
+use fencepost_fixtures::program::{Encoding, decode, printable, read_bytes};
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_run::{Outputs, UNFINISHED, write_interim_report, write_report};
 
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
 use crate::bugs::{Known, Match};

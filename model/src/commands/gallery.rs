@@ -9,7 +9,8 @@ use fencepost_core::engine::flags::ones;
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::registry::{ModelInstance, Registry, UnknownName, matches};
-use fencepost_fixtures::program::{OutputFolder, counted};
+use fencepost_fixtures::program::counted;
+use fencepost_run::OutputFolder;
 
 use crate::cause::{Diagnoser, harm_rank};
 use crate::check::own::OwnCheck;
@@ -52,9 +53,9 @@ pub(super) struct Arguments {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        let files: Vec<_> = self.globs.extract_if(.., |argument| is_question(argument, registry)).collect();
-        self.overrides.files.extend(files.into_iter().map(PathBuf::from));
         let reports: Vec<_> = self.globs.extract_if(.., |argument| is_report(argument)).collect();
+        let files: Vec<_> = self.globs.extract_if(.., |argument| is_question(argument)).collect();
+        self.overrides.files.extend(files.into_iter().map(PathBuf::from));
         let is_whole = self.globs.is_empty() && self.overrides.is_empty() && reports.is_empty();
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
         let limits = self.limits.without_signals();

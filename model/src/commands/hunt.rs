@@ -9,8 +9,8 @@ use clap::Args;
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::config::key_and_value;
-use fencepost_fixtures::program::ledger::{Cause, Conclusion};
-use fencepost_fixtures::program::{OutputFolder, Outputs};
+use fencepost_run::ledger::{Cause, Conclusion};
+use fencepost_run::{OutputFolder, Outputs};
 
 use crate::error::CliError;
 use crate::hunt::{FailOn, Hunt, HuntResult, Label, Options, conclusion, ledger_of, report};
@@ -104,7 +104,7 @@ type Finished<'a> = (Vec<HuntResult>, Vec<Duration>, Option<OutputFolder<'a>>);
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
-        let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one, registry)).collect();
+        let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one)).collect();
         self.files.extend(files.into_iter().map(PathBuf::from));
         let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
         let files = self.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());

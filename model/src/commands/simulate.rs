@@ -4,7 +4,7 @@ use std::io::Write;
 
 use clap::Args;
 use fencepost_core::registry::Registry;
-use fencepost_fixtures::program::ignore_closed_pipe;
+use fencepost_run::ignore_closed_pipe;
 
 use crate::error::CliError;
 use crate::request::overrides::{Overrides, optional_with_file};

@@ -1,10 +1,10 @@
-//! Reads, lists and updates the files of an export.
+//! Reads and lists the files of an export.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use fencepost_fixtures::program::{FileError, write_file};
+use fencepost_fixtures::program::FileError;
 
 use super::ExportError;
 
@@ -25,16 +25,6 @@ pub(super) fn read(path: &Path) -> Result<Option<Vec<u8>>, ExportError> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         contents => contents.map(Some).map_err(at(path)),
     }
-}
-
-/// Replaces a file unless it already has this text, and describes the change.
-pub(super) fn update(path: &Path, text: &str) -> Result<Option<String>, ExportError> {
-    let old = read(path)?;
-    if old.as_deref() == Some(text.as_bytes()) {
-        return Ok(None);
-    }
-    fs::create_dir_all(path.parent().unwrap_or(path)).and_then(|()| write_file(path, text)).map_err(at(path))?;
-    Ok(Some(format!("{}: {}", if old.is_some() { "changed" } else { "new" }, path.display())))
 }
 
 /// Lists everything below a directory except directories. Links are listed and not followed.

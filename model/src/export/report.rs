@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
+use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 /// Marks a line of [`Report::changes`] about a file that was left alone.
 pub(super) const KEPT: &str = "kept (edited, or not written by export)";

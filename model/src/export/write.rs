@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use fencepost_core::registry::{Entry, Registry};
-use fencepost_fixtures::program::{OutputFolder, Outputs};
 use fencepost_fixtures::yaml;
+use fencepost_run::{OutputFolder, Outputs, update_file};
 
-use super::directory::{at, update};
+use super::directory::at;
 use super::report::KEPT;
 use super::{
     Contained, ExportError, Made, Options, Report, chosen, chosen_cases, contained, file, files_of, gaps, known,
@@ -39,7 +39,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
     directory.save_manifest()?;
     written?;
     for (path, text) in &output.goal_records {
-        report.changes.extend(update(path, text)?);
+        report.changes.extend(update_file(path, text)?);
     }
     // Remove obsolete files only after a complete, successful export. Otherwise a trace that failed to regenerate would
     // look obsolete.

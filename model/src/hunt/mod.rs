@@ -55,7 +55,7 @@ use fencepost_core::registry::Registry;
 use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
-use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
+use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use self::coverage::{Coverage, Tally};
 use self::ladder::Ladder;

@@ -2,11 +2,12 @@
 
 use std::collections::HashSet;
 use std::fmt::Write;
+use std::time::Duration;
 
 use fencepost_core::engine::fair::Stall;
 use fencepost_core::engine::program;
 use fencepost_fixtures::program::escape_markdown;
-use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
+use fencepost_run::junit::{self, Status, Suite};
 use serde_json::{Value, json};
 
 use super::baseline::{Effect, Presence};
@@ -345,51 +346,37 @@ pub(crate) fn json(outcomes: &[HuntResult]) -> String {
 
 /// One suite per hunt, and one test per cause.
 pub(crate) fn junit(outcomes: &[HuntResult]) -> String {
-    let mut report = Report::new(program());
-    for outcome in outcomes {
-        let mut suite = TestSuite::new(&outcome.label.name);
-        for entry in &outcome.entries {
-            // A cause that does not fail the hunt is not a pass either.
-            let mut status = if outcome.fails(entry) {
-                TestCaseStatus::non_success(NonSuccessKind::Failure)
-            } else {
-                TestCaseStatus::skipped()
-            };
-            status.set_message(title(entry)).set_description(details(outcome, entry));
-            suite.add_test_case(TestCase::new(entry.name(), status));
-        }
-        for (title, details) in outcome.cost.iter().map(told) {
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
-            status.set_message(title).set_description(details);
-            suite.add_test_case(TestCase::new("cost", status));
-        }
-        for entry in &outcome.fixed {
-            let is_fixed = entry.effect() == Some(Effect::Fixed);
-            let mut test = TestCase::new(
-                entry.name(),
-                if is_fixed { TestCaseStatus::success() } else { TestCaseStatus::skipped() },
-            );
-            test.set_system_out(format!("{}\n{}", title(entry), details(outcome, entry)));
-            suite.add_test_case(test);
-        }
-        // With exit code 1, an entry shows the failure.
-        let mut status = if outcome.conclusion().exit_code() > 1 {
-            TestCaseStatus::non_success(NonSuccessKind::Error)
-        } else {
-            TestCaseStatus::success()
-        };
-        status.set_message(totals(outcome));
-        if let Some(failed) = &outcome.failed_assertion {
-            status.set_description(failed.to_string());
-        }
-        let mut whole = TestCase::new("the run as a whole", status);
-        whole.set_system_out(format!("{}\n{}", headline(outcome), coverage(outcome)));
-        whole.add_properties(outcome.coverage.warnings.iter().map(|warning| ("warning", warning.as_str())));
-        whole.add_properties(outcome.label.ignored.iter().map(|sentence| ("note", sentence.as_str())));
-        suite.add_test_case(whole);
-        report.add_test_suite(suite);
+    let suites: Vec<_> = outcomes.iter().map(suite).collect();
+    junit::render(program(), Duration::from_secs_f64(outcomes.iter().map(|one| one.seconds).sum()), &suites)
+}
+
+fn suite(outcome: &HuntResult) -> Suite {
+    let mut cases = Vec::new();
+    for entry in &outcome.entries {
+        // A cause that does not fail the hunt is not a pass either.
+        let status = if outcome.fails(entry) { Status::Failed } else { Status::Skipped };
+        cases.push(junit::Case::new(entry.name(), status).because(title(entry), details(outcome, entry)));
     }
-    report.to_string().expect("writing XML to a string cannot fail")
+    for (title, details) in outcome.cost.iter().map(told) {
+        cases.push(junit::Case::new("cost", Status::Failed).because(title, details));
+    }
+    for entry in &outcome.fixed {
+        let status = if entry.effect() == Some(Effect::Fixed) { Status::Passed } else { Status::Skipped };
+        let output = format!("{}\n{}", title(entry), details(outcome, entry));
+        cases.push(junit::Case { output, ..junit::Case::new(entry.name(), status) });
+    }
+    // With exit code 1, an entry shows the failure.
+    let status = if outcome.conclusion().exit_code() > 1 { Status::Error } else { Status::Passed };
+    let assertion = outcome.failed_assertion.as_ref().map_or_default(ToString::to_string);
+    let warnings = outcome.coverage.warnings.iter().map(|warning| ("warning".to_owned(), warning.clone()));
+    let notes = outcome.label.ignored.iter().map(|sentence| ("note".to_owned(), sentence.clone()));
+    cases.push(junit::Case {
+        time: Duration::from_secs_f64(outcome.seconds),
+        output: format!("{}\n{}", headline(outcome), coverage(outcome)),
+        properties: warnings.chain(notes).collect(),
+        ..junit::Case::new("the run as a whole", status).because(totals(outcome), assertion)
+    });
+    Suite::new(&outcome.label.name, cases)
 }
 
 /// A table of the hunts, then what each fixes, adds or fails for, and then all causes and the coverage, folded.

@@ -17,7 +17,7 @@ use fencepost_core::protocols::fencing::Fencing;
 use fencepost_core::protocols::replication::Replication;
 use fencepost_core::registry::config::{Question, ResolvedConfig, configure};
 use fencepost_core::registry::names::Name;
-use fencepost_fixtures::program::ignore_closed_pipe;
+use fencepost_run::ignore_closed_pipe;
 use indexmap::IndexSet;
 use serde::Serialize;
 use serde_json::{Map, Value, json};

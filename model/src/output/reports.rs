@@ -7,7 +7,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use fencepost_fixtures::program::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
+use fencepost_run::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
 use serde_json::Value;
 
 use crate::error::CliError;

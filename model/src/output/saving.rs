@@ -11,7 +11,8 @@ use std::time::{Duration, Instant};
 use fencepost_core::engine::limits::{Limits, StopReason};
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::config::Question;
-use fencepost_fixtures::program::{OutputFolder, printable};
+use fencepost_fixtures::program::printable;
+use fencepost_run::OutputFolder;
 
 use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};
 use crate::check::outcome::CheckResult;

@@ -46,6 +46,9 @@ pub(crate) fn for_command(error: &clap::Error, registry: &Registry) -> Option<St
 
 /// For a file that is no question, but has the keys of another kind of file.
 pub(crate) fn for_file(path: &Path, text: &str) -> Option<String> {
+    if let Some(line) = text.lines().position(|line| line.starts_with("<<<<<<< ")) {
+        return Some(format!("line {} has a conflict marker of Git. Resolve the conflict first", line + 1));
+    }
     let first = text.split("\n---").next().unwrap_or_default();
     let keys = yaml::from_str::<IndexMap<String, IgnoredAny>>(first).unwrap_or_default();
     let (has, file, program) = (|key: &str| keys.contains_key(key), quoted(&path.display().to_string()), program());
@@ -59,11 +62,18 @@ pub(crate) fn for_file(path: &Path, text: &str) -> Option<String> {
         () if has("id") && has("steps") => {
             "this is a group scenario, not a question. `fencepost-conformance serve` plays it".into()
         }
-        () if has("services") || has("apiVersion") || keys.is_empty() && first.contains('=') => {
+        () if has("services") || has("apiVersion") || keys.is_empty() && first.lines().any(is_setting) => {
             format!("this is not a question file. If it has Kafka's settings, use `{program} findings --config {file}`")
         }
         () => return None,
     })
+}
+
+/// True for a line of a properties file, such as `min.insync.replicas=2`.
+fn is_setting(line: &str) -> bool {
+    let Some((key, _)) = line.split_once('=') else { return false };
+    let key = key.trim();
+    !key.is_empty() && key.chars().all(|character| character.is_ascii_alphanumeric() || "._-".contains(character))
 }
 
 /// The message of an error. An unknown name that means something else is explained instead.

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use fencepost_core::engine::limits::{Limits, resident_bytes};
-use fencepost_fixtures::program::interruption_flag;
+use fencepost_run::interruption_flag;
 
 pub(crate) const CUT_SHORT: u8 = 4;
 const MEMORY_MB: u64 = 4096;

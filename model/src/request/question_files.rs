@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use fencepost_core::registry::Registry;
-use fencepost_fixtures::program::read_text;
+use fencepost_core::registry::shipped::Shipped;
+use fencepost_fixtures::program::{input_files, is_yaml, read_text};
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::de::IgnoredAny;
@@ -11,47 +11,28 @@ use serde::de::IgnoredAny;
 use super::advice;
 use crate::error::CliError;
 use crate::question_file::ConfigFile;
-use crate::route::bugs_named;
+use crate::route::kafka_bugs_named;
 use crate::story::shipped;
 
-fn is_yaml(path: &Path) -> bool {
-    path.extension().is_some_and(|end| end.eq_ignore_ascii_case("yaml") || end.eq_ignore_ascii_case("yml"))
+/// True for an existing file or folder, a name that only a file could have, and a built-in story.
+///
+/// A path wins over the configuration or the bug of the same name.
+pub(crate) fn is_question(argument: &str) -> bool {
+    let path = Path::new(argument);
+    path.symlink_metadata().is_ok() || is_yaml(path) || shipped(argument).is_some()
 }
 
-/// True for a YAML file, a built-in story, or a folder whose name selects no configuration.
-pub(crate) fn is_question(argument: &str, registry: &Registry) -> bool {
-    let is_folder = Path::new(argument).is_dir()
-        && registry.select(&registry.expand(argument)).is_err()
-        && bugs_named(argument, registry).is_empty();
-    is_folder || is_yaml(Path::new(argument)) || shipped(argument).is_some()
-}
-
-/// Returns `path` itself, or the YAML files in that folder and its subfolders, in order. Hidden names are left out.
+/// Returns `path` itself, or the question files in that folder and its subfolders, in order.
 pub(crate) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
     if !path.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    let (mut files, mut folders, mut visited) = (Vec::new(), vec![path.to_owned()], Vec::new());
-    while let Some(folder) = folders.pop() {
-        let unreadable = |source| CliError::File { path: folder.clone(), source };
-        // A link can lead back to a folder that was already read.
-        let real = folder.canonicalize().map_err(unreadable)?;
-        if visited.contains(&real) {
-            continue;
-        }
-        visited.push(real);
-        for entry in std::fs::read_dir(&folder).map_err(unreadable)? {
-            let entry = entry.map_err(unreadable)?;
-            match entry.path() {
-                _ if entry.file_name().as_encoded_bytes().starts_with(b".") => {}
-                inner if inner.is_dir() => folders.push(inner),
-                file => files.extend(is_yaml(&file).then_some(file)),
-            }
-        }
-    }
-    files.sort();
+    let files = input_files(path)?;
     if files.is_empty() {
-        return Err(CliError::Invalid(format!("{}: the folder has no question file (*.yaml)", path.display())));
+        let name = path.to_string_lossy();
+        let is_built_in = Shipped::named(&name).is_some() || !kafka_bugs_named(&name).is_empty();
+        let advice = if is_built_in { ". For the built-in name, run the command in another folder" } else { "" };
+        return Err(CliError::Invalid(format!("{name}: the folder has no question file (*.yaml){advice}")));
     }
     Ok(files)
 }

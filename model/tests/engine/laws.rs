@@ -174,8 +174,9 @@ fn two_questions_never_share_a_junit_test() {
     let (folder, name) = (Folder::new(), "consumer/fixed/lost-suffix");
     fs::write(folder.0.path().join("q.yaml"), format!("configuration: {name}")).expect("a file");
     expect(&folder, &format!("check {name} consumer/strict/lost-suffix --config q.yaml --junit j"), 0, &[]);
-    for class in ["consumer", "consumer #2", "consumer (q.yaml)"] {
-        assert_eq!(read(&folder, "j").matches(&format!("classname=\"{class}\"")).count(), 1, "{class}");
+    for (name, class) in [(name, "consumer"), (name, "consumer #2"), ("q.yaml", "consumer")] {
+        let test = format!("name=\"{name}\" classname=\"{class}\"");
+        assert_eq!(read(&folder, "j").matches(&test).count(), 1, "{test}");
     }
 }
 

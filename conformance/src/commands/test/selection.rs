@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use fencepost_fixtures::program::{input_files, is_same_file};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Document, Fixture, TraceId};
 
@@ -24,11 +25,11 @@ pub(super) struct Selection {
 }
 
 impl Selection {
-    /// Returns every error.
-    pub(super) fn read(arguments: &[PathBuf]) -> Result<Self, Vec<String>> {
+    /// Returns every error. `list` is the expectation list, which may lie in one of the folders.
+    pub(super) fn read(arguments: &[PathBuf], list: Option<&Path>) -> Result<Self, Vec<String>> {
         let (mut paths, mut errors, mut files) = (Vec::new(), Vec::new(), Self::default());
         for argument in arguments {
-            let (before, name) = (paths.len(), argument.to_string_lossy().into_owned());
+            let name = argument.to_string_lossy().into_owned();
             if names_bugs(&name)
                 || names_built_in_traces(&name)
                 || (exported_for(&name).is_some() && !argument.exists())
@@ -39,13 +40,18 @@ impl Selection {
                 files.names.push((name, traces.into_iter().map(|fixture| fixture.document).collect()));
                 continue;
             }
-            match list(argument, &mut paths) {
+            match input_files(argument) {
                 Err(_) if !argument.exists() => errors.push(format!(
                     "`{name}` is no file, folder, bug or built-in trace. `fencepost-conformance list` names the traces{}", similar_name(&name).unwrap_or_default()
                 )),
-                Err(error) => errors.push(format!("cannot read {name}: {error}")),
-                Ok(()) if paths.len() == before => errors.push(format!("{name} has no YAML file")),
-                Ok(()) => {}
+                Err(error) => errors.push(format!("cannot read {error}")),
+                Ok(mut found) => {
+                    found.retain(|file| file == argument || !list.is_some_and(|list| is_same_file(file, list)));
+                    if found.is_empty() {
+                        errors.push(format!("{name} has no YAML file"));
+                    }
+                    paths.extend(found);
+                }
             }
         }
         let mut seen = BTreeSet::new();
@@ -97,23 +103,4 @@ impl Selection {
         };
         (traces, self.histories.into_iter().map(identify).collect())
     }
-}
-
-/// Adds a file, or the YAML files below a folder in the order of their names. Hidden entries and linked folders are left out.
-fn list(path: &Path, paths: &mut Vec<PathBuf>) -> std::io::Result<()> {
-    if !path.metadata()?.is_dir() {
-        paths.push(path.to_owned());
-        return Ok(());
-    }
-    let mut entries = path.read_dir()?.collect::<Result<Vec<_>, _>>()?;
-    entries.sort_by_key(std::fs::DirEntry::file_name);
-    for entry in entries.iter().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.')) {
-        let path = entry.path();
-        let is_yaml =
-            path.extension().is_some_and(|it| it.eq_ignore_ascii_case("yaml") || it.eq_ignore_ascii_case("yml"));
-        if entry.file_type()?.is_dir() || (is_yaml && !path.is_dir()) {
-            list(&path, paths)?;
-        }
-    }
-    Ok(())
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
-use fencepost_fixtures::program::write_new_file;
+use fencepost_run::write_new_file;
 
 use super::file::{self, Saved};
 use super::shrink::shrink;

@@ -43,7 +43,7 @@ impl<'de> Deserialize<'de> for Item {
                     trace: required(fields.trace, "trace")?,
                     step: required(fields.step, "step")?,
                     message: required(fields.message, "message")?,
-                    harms: fields.harms.unwrap_or_default(),
+                    harms: fields.harms.unwrap_or_default().checked()?,
                     reason: required(fields.reason, "reason")?,
                     link: fields.link,
                 })),

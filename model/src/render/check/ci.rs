@@ -1,11 +1,10 @@
 //! The reports that CI systems display.
 
-use std::collections::HashMap;
 use std::time::Duration;
 
 use fencepost_core::engine::program;
 use fencepost_fixtures::program::{escape_markdown, printable};
-use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
+use fencepost_run::junit::{self, Case, Status, Suite};
 use serde_json::{Value, json};
 
 use super::answer::{Answer, Caveat};
@@ -20,50 +19,40 @@ const LONGEST_HARM: usize = 120;
 /// One suite per protocol and one test per question.
 pub(crate) fn junit(summary: &Summary<'_>) -> String {
     let Summary { outcome, answers, .. } = summary;
-    let (mut report, mut repeats) = (Report::new(program()), HashMap::new());
+    let assumptions = outcome.plan.assumptions.iter().map(|text| ("assumptions".to_owned(), text.clone()));
+    let mut suites = Vec::new();
     for answers in answers.chunk_by(|a, b| a.run.job.protocol == b.run.job.protocol) {
-        let mut suite = TestSuite::new(answers[0].run.job.protocol);
-        suite.add_properties(outcome.plan.assumptions.iter().map(|text| ("assumptions", text.as_str())));
-        for answer @ Answer { run, .. } in answers {
-            let mut status = TestCaseStatus::success();
-            if let Some(failure) = answer.failure() {
-                let is_decided = run.unviolated.is_some() && run.unexpected().next().is_some();
-                status = TestCaseStatus::non_success(if is_decided {
-                    NonSuccessKind::Failure
-                } else {
-                    NonSuccessKind::Error
-                });
-                status.set_message(failure).set_description(summary.question(answer, false));
-            }
-            // An edit of a file changes its configuration's name, and a dashboard would then lose the test's history.
-            let (name, class) = match run.file() {
-                Some(_) => (answer.name.as_str(), format!("{} ({})", run.job.protocol, answer.name)),
-                None => (run.instance.name(), run.job.protocol.to_owned()),
-            };
-            // Dashboards show only one of the tests that have the same class and name.
-            let count = *repeats.entry(name).and_modify(|count| *count += 1).or_insert(1);
-            let mut case = TestCase::new(name, status);
-            case.set_classname(if count > 1 { format!("{class} #{count}") } else { class });
-            case.set_time(Duration::from_secs_f64(run.summary().seconds));
-            case.add_properties(answer.caveats().into_iter().map(|(kind, text)| (kind.to_string(), text)));
-            case.set_system_out(if run.passes() { summary.question(answer, true) } else { details::scope(run) });
-            suite.add_test_case(case);
-        }
-        report.add_test_suite(suite);
+        let cases = answers.iter().map(|answer| case(summary, answer)).collect();
+        let properties = assumptions.clone().collect();
+        suites.push(Suite { properties, ..Suite::new(answers[0].run.job.protocol, cases) });
     }
     // A stale matrix or an unreached label fails the check although every configuration may pass.
-    let looks_green = outcome.conclusion().exit_code() != 0 && report.failures + report.errors == 0;
-    if looks_green || outcome.report.cut || !outcome.report.stale.is_empty() || !outcome.report.dead.is_empty() {
-        report.add_test_suite(whole_run(NonSuccessKind::Failure, &result(summary), &notices(&outcome.report)));
+    let report = &outcome.report;
+    let looks_green = outcome.conclusion().exit_code() != 0 && answers.iter().all(|one| one.failure().is_none());
+    if looks_green || report.cut || !report.stale.is_empty() || !report.dead.is_empty() {
+        suites.push(whole_run(Status::Failed, &result(summary), &notices(report)));
     }
-    report.to_string().expect("writing XML to a string cannot fail")
+    junit::render(program(), Duration::from_secs_f64(report.seconds), &suites)
 }
 
-fn whole_run(kind: NonSuccessKind, message: &str, description: &str) -> TestSuite {
-    let (mut status, mut suite) = (TestCaseStatus::non_success(kind), TestSuite::new("check"));
-    status.set_message(message).set_description(description);
-    suite.add_test_case(TestCase::new("the run as a whole", status));
-    suite
+fn case(summary: &Summary<'_>, answer: &Answer<'_>) -> Case {
+    let run = answer.run;
+    // An edit of a file changes its configuration's name, and a dashboard would then lose the test's history.
+    let name = if run.file().is_some() { answer.name.as_str() } else { run.instance.name() };
+    let case = Case {
+        time: Duration::from_secs_f64(run.summary().seconds),
+        properties: answer.caveats().into_iter().map(|(kind, text)| (kind.to_string(), text)).collect(),
+        output: if run.passes() { summary.question(answer, true) } else { details::scope(run) },
+        ..Case::new(name, Status::Passed)
+    };
+    let Some(failure) = answer.failure() else { return case };
+    let is_decided = run.unviolated.is_some() && run.unexpected().next().is_some();
+    let status = if is_decided { Status::Failed } else { Status::Error };
+    Case { status, ..case }.because(failure, summary.question(answer, false))
+}
+
+fn whole_run(status: Status, message: &str, details: &str) -> Suite {
+    Suite::new("check", vec![Case::new("the run as a whole", status).because(message, details)])
 }
 
 /// A table of the questions, then each failure, and then the details, folded.
@@ -134,11 +123,10 @@ pub(crate) fn failure(message: &str, exit_code: u8, found: &[(String, Value)]) -
     let json =
         json!({"verdicts": verdicts, "error": message, "exit_code": exit_code, "version": env!("CARGO_PKG_VERSION")});
     let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
-    let mut report = Report::new(program());
-    report.add_test_suite(whole_run(NonSuccessKind::Error, &printable(message), &sentences));
+    let junit = junit::render(program(), Duration::ZERO, &[whole_run(Status::Error, message, &sentences)]);
     let markdown =
         page("Model check: FAILED, did not finish", "", [code_block(&format!("{message}\n{sentences}"))], "");
-    [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
+    [format!("{json:#}\n"), junit, markdown]
 }
 
 fn result(Summary { outcome, answers, .. }: &Summary<'_>) -> String {
