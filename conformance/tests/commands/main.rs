@@ -8,6 +8,7 @@ mod command_line;
 mod compatibility;
 mod convergence;
 mod coordinator;
+mod doors;
 mod driver_errors;
 mod evidence;
 mod exported_twins;
