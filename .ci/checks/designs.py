@@ -95,7 +95,7 @@ def alone(program: str, model: str, rule: str) -> Design:
 
 def findings(model: str) -> dict[str, Any]:
     """Returns the findings that the model shows by their names, most harmful first."""
-    files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "model/core/findings").glob("*.json")}
+    files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "fixtures/bugs/findings").glob("*.json")}
     modelled = [(name, keys) for name, keys in files.items() if keys["protocol"] == model and "configuration" in keys]
     return dict(sorted(modelled, key=lambda item: item[1]["rank"]))
 

@@ -13,22 +13,19 @@ install=(cargo install --quiet --force --root "$root" --target-dir "$root")
 if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
 else
-  # The workspace's other crates only run unit tests, and cannot be packaged.
-  crates=(outline fixtures run reference core model conformance)
-  cargo package --quiet --no-verify "${crates[@]/#/--package=fencepost-}" \
+  # The packages that only run unit tests cannot be packaged.
+  cargo package --quiet --no-verify --workspace --exclude 'fencepost-*-tests' \
     --manifest-path "$work/$name/Cargo.toml" --target-dir "$work/$name/target"
-  for crate in "${crates[@]}"; do
+  patches=()
+  for archive in "$work/$name"/target/package/*.crate; do
+    crate=$(basename "${archive%-*}")
     mkdir -p "$work/packages/$crate"
-    tar -xmzf "$work/$name/target/package/fencepost-$crate"-*.crate --strip-components 1 -C "$work/packages/$crate"
+    tar -xmzf "$archive" --strip-components 1 -C "$work/packages/$crate"
+    patches+=(--config "patch.crates-io.$crate.path='$work/packages/$crate'")
   done
-  for crate in model conformance; do
+  for crate in fencepost-model fencepost-conformance; do
     # A package lacks the workspace's profiles, so a release build would optimise every dependency.
-    CARGO_PROFILE_DEV_DEBUG=false "${install[@]}" --debug --path "$work/packages/$crate" \
-      --config "patch.crates-io.fencepost-fixtures.path='$work/packages/fixtures'" \
-      --config "patch.crates-io.fencepost-outline.path='$work/packages/outline'" \
-      --config "patch.crates-io.fencepost-run.path='$work/packages/run'" \
-      --config "patch.crates-io.fencepost-core.path='$work/packages/core'" \
-      --config "patch.crates-io.fencepost-reference.path='$work/packages/reference'"
+    CARGO_PROFILE_DEV_DEBUG=false "${install[@]}" --debug --path "$work/packages/$crate" "${patches[@]}"
   done
 fi
 remove_sources

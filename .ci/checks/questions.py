@@ -51,7 +51,7 @@ KEPT_OFF = {"replication": {"split_fetches": "false", "old_formats": "none"}, "f
 # These named bounds give one broker the rules of an older release, which no key changes.
 MIXED_RELEASES = ("protocol-raised-", "old-broker-", "old-leader-")
 ROOT = Path(__file__).resolve().parents[2]
-FINDINGS = ROOT / "model/core/findings"
+FINDINGS = ROOT / "fixtures/bugs/findings"
 Json = dict[str, Any]
 Choose = Callable[[list[str]], list[str]]
 

@@ -57,7 +57,7 @@ def known_bugs() -> Iterator[Bug]:
         releases = [entry["since"], *entry.get("fixed", [])[-1:]]
         fixed = FIXED.get(entry["protocol"], "fixed")
         yield Bug(entry["id"], releases=releases, tickets=tickets, fixed=fixed, is_withdrawn=is_withdrawn(entry))
-    for path in sorted(Path("model/core/findings").glob("*.json")):
+    for path in sorted(Path("fixtures/bugs/findings").glob("*.json")):
         keys = json.loads(path.read_text())
         aliases = sorted({keys[key] for key in ("alias", "jira", "demo", "patch") if key in keys} - {path.stem})
         traces = [trace for kind, *ids in keys.get("reproduce", []) if kind == "trace" for trace in ids]

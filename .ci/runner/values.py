@@ -34,7 +34,7 @@ def read(path: str | Path) -> Any:
 
 @functools.cache
 def findings() -> dict[str, dict[str, Any]]:
-    return {path.stem: read(path) for path in sorted(Path("model/core/findings").glob("*.json"))}
+    return {path.stem: read(path) for path in sorted(Path("fixtures/bugs/findings").glob("*.json"))}
 
 
 def scenario_of(demo: str) -> Path:

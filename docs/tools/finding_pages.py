@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Check the text that the manual takes from model/core/findings and from model/data/results/demos.json.
+"""Check the text that the manual takes from fixtures/bugs/findings and from model/data/results/demos.json.
 
 That is the title and the first list of each finding's page or section, the table of docs/findings/README.md,
 the lists of docs/findings/filing.md, and the figures in the README. The rest is not generated.
@@ -66,7 +66,7 @@ Catalogue = dict[str, Finding]
 def load() -> Catalogue:
     """Return the findings, the worst first. Exit if one cannot be ranked or grouped."""
     demos = json.loads((ROOT / "model/data/results/demos.json").read_text(encoding="utf-8"))
-    files = {file.stem: json.loads(file.read_text("utf-8")) for file in (ROOT / "model/core/findings").glob("*.json")}
+    files = {file.stem: json.loads(file.read_text("utf-8")) for file in (ROOT / "fixtures/bugs/findings").glob("*.json")}
     for name, keys in files.items():
         for key, values in (("harm", HARMS), ("likelihood", LIKELIHOODS), ("kind", KINDS)):
             if keys.get(key) not in values:

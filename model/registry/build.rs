@@ -39,9 +39,11 @@ const OPTIONAL: &[&str] = &[
 ];
 
 fn main() -> Result<(), Box<dyn Error>> {
-    println!("cargo::rerun-if-changed=findings");
+    println!("cargo::rerun-if-changed=../../fixtures/bugs/findings");
     let mut findings = Vec::new();
-    for entry in fs::read_dir("findings").map_err(|error| format!("model/core/findings: {error}"))? {
+    for entry in
+        fs::read_dir("../../fixtures/bugs/findings").map_err(|error| format!("fixtures/bugs/findings: {error}"))?
+    {
         let path = entry?.path();
         if path.extension().is_some_and(|extension| extension == "json") {
             findings.push(read(&path).map_err(|error| format!("model/core/{}: {error}", path.display()))?);

@@ -224,7 +224,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::Files;
-    use fencepost_core::registry::shipped::Shipped;
+    use fencepost_registry::shipped::Shipped;
 
     #[test]
     fn every_built_in_protocol_has_its_files() {

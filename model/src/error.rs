@@ -2,13 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use fencepost_core::engine::distributed::hosts::HostsError;
-use fencepost_core::engine::distributed::meet::MeetError;
-use fencepost_core::engine::distributed::team::TeamError;
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::registry::config::QuestionError;
-use fencepost_core::registry::{RenderError, UnknownName};
+use fencepost_engine::distributed::hosts::HostsError;
+use fencepost_engine::distributed::meet::MeetError;
+use fencepost_engine::distributed::team::TeamError;
+use fencepost_engine::limits::StopReason;
 use fencepost_fixtures::program::FileError;
+use fencepost_registry::config::QuestionError;
+use fencepost_registry::{RenderError, UnknownName};
 
 use crate::check::CheckError;
 use crate::explorer::address::ServeError;

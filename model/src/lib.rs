@@ -55,48 +55,51 @@ pub mod cli {
 pub mod engine {
     /// Events after which some properties are no longer claimed.
     pub mod condition {
-        pub use fencepost_core::engine::condition::Condition;
+        pub use fencepost_engine::condition::Condition;
     }
 
     /// The bounds that `--set` can change.
     pub mod keys {
-        pub use fencepost_core::engine::keys::Key;
+        pub use fencepost_engine::keys::Key;
     }
 
     /// The limits of a search.
     pub mod limits {
-        pub use fencepost_core::engine::limits::{Limits, StopReason};
+        pub use fencepost_engine::limits::{Limits, StopReason};
     }
 
     /// The traits of a protocol, its properties and its configurations.
     pub mod protocol {
-        pub use fencepost_core::engine::protocol::{
+        pub use fencepost_engine::protocol::{
             Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk, Walks,
         };
     }
 
     /// A state as a table of named values.
     pub mod scene {
-        pub use fencepost_core::engine::scene::{Harm, Row, Scene};
+        pub use fencepost_engine::scene::{Harm, Row, Scene};
     }
 
     /// What a protocol declares to get a faster search.
     pub mod survey {
-        pub use fencepost_core::engine::reads::{Hints, Reads, Scope};
+        pub use fencepost_engine::reads::{Hints, Reads, Scope};
     }
 
     /// The actors and their network, as a Stateright model.
     pub mod world {
-        pub use fencepost_core::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+        pub use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
     }
 }
 
 /// The models whose states a program can read.
 pub mod protocols {
-    pub use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+    pub use {
+        fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
+        fencepost_replication as replication,
+    };
 }
 
 /// The protocols that the commands can run.
 pub mod registry {
-    pub use fencepost_core::registry::{ModelInstance, Registry};
+    pub use fencepost_registry::{ModelInstance, Registry};
 }

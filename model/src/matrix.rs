@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use fencepost_core::engine::protocol::Walks;
+use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::error::Place;
 use fencepost_fixtures::yaml;
 use fencepost_run::{Outputs, write_file};

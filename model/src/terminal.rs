@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use fencepost_core::engine::program;
+use fencepost_engine::program;
 use fencepost_fixtures::program::printable;
 use fencepost_run::ignore_closed_pipe;
 

@@ -6,7 +6,7 @@ pub use crate::matrix::{Matrix, Row};
 pub use crate::record::main as record;
 
 pub mod check {
-    use fencepost_core::registry::Registry;
+    use fencepost_registry::Registry;
 
     pub use crate::check::progress::Watcher;
     pub use crate::check::schedule::{Item, execute};

@@ -47,7 +47,7 @@ def read_yaml(path: Path) -> Any:
 
 def subjects() -> dict[str, Keys]:
     """Return the findings that have a demo, and by their demo's name the bugs that Kafka has fixed."""
-    files = sorted((ROOT / "model/core/findings").glob("*.json"))
+    files = sorted((ROOT / "fixtures/bugs/findings").glob("*.json"))
     findings = {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in files}
     fixed = {bug["demo"]: bug for bug in read_yaml(ROOT / "fixtures/history.yaml")["bugs"] if "demo" in bug}
     return {name: finding for name, finding in findings.items() if "demo" in finding} | fixed

@@ -1,4 +1,4 @@
-"""Answer the shell scripts' queries about the data files in model/core/findings.
+"""Answer the shell scripts' queries about the data files in fixtures/bugs/findings.
 
   names             every finding
   name NAME         the finding with this name or short id
@@ -17,7 +17,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-FOLDER = Path(__file__).resolve().parents[3] / "model/core/findings"
+FOLDER = Path(__file__).resolve().parents[3] / "fixtures/bugs/findings"
 
 
 @functools.cache

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::coordinator::Coordinator;
 use super::message::{Assignment, Choice, Commit, Error, MemberId, Request, Response, Roster};
 use super::setting::{Mutant, Setting};
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_engine::parts::partitions::Partitions;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) enum Status {
@@ -137,7 +137,7 @@ impl Consumer {
         let before = *self;
         let request = &mut self.follow(setting, member, response);
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&before, &response, request, self);
+        fencepost_unit_tests::corruption::apply(&before, &response, request, self);
         *request
     }
 

@@ -8,7 +8,7 @@ use super::message::{Assignment, Error, Event, MAX_PARTITIONS, MemberId, Request
 use super::monitor;
 use super::offsets::Offsets;
 use super::setting::Setting;
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_engine::parts::partitions::Partitions;
 
 /// Kafka's `ClassicGroupState`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -138,7 +138,7 @@ impl Coordinator {
         #[cfg_attr(not(test), expect(unused_mut, reason = "only a test corrupts the output"))]
         let mut effects = self.decide(setting, input);
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&original, &input, &mut effects, self);
+        fencepost_unit_tests::corruption::apply(&original, &input, &mut effects, self);
         monitor::observe(owners, input, &effects, self);
         effects
     }

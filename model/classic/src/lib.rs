@@ -13,6 +13,8 @@
 //!
 //! Read [`message`], [`coordinator`], [`offsets`] and [`consumer`] first, then [`properties`].
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
 pub(crate) mod consumer;
@@ -25,6 +27,9 @@ pub mod properties;
 pub mod setting;
 pub(crate) mod words;
 
+#[doc(hidden)]
+pub mod harness;
+
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
@@ -34,8 +39,8 @@ use self::consumer::Consumer;
 use self::coordinator::{Coordinator, Input};
 use self::message::{Msg, Timer};
 use self::setting::Setting;
-use crate::engine::events::Events;
-use crate::engine::world::{Action, ActionOf, Envelope, to};
+use fencepost_engine::events::Events;
+use fencepost_engine::world::{Action, ActionOf, Envelope, to};
 
 /// The coordinator's index among the actors. Consumer `n` has the index `n + 1`.
 const COORDINATOR: u8 = 0;

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_engine::parts::partitions::Partitions;
 
 pub(super) const MAX_PARTITIONS: usize = 3;
 /// The member ids that one consumer can use. Three consumers must fit into [`Members`].

@@ -6,7 +6,7 @@ use super::coordinator::{Coordinator, Effects, Phase};
 use super::labels::Label;
 use super::message::{Commit, Error, MAX_PARTITIONS};
 use super::setting::{Mutant, Setting};
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_engine::parts::partitions::Partitions;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Offsets {

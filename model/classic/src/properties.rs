@@ -5,9 +5,9 @@ use super::coordinator::{Coordinator, Effects, Input, Phase};
 use super::message::{Commit, Event, MemberId, Msg, Request};
 use super::setting::Setting;
 use super::{Classic, State};
-use crate::engine::protocol::Claim;
-use crate::engine::world::WorldState;
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::WorldState;
 
 type System = WorldState<Classic>;
 

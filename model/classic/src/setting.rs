@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use strum::{Display, EnumMessage, VariantArray};
 
 use super::message::MemberId;
-use crate::protocols::fencing::partitions::Topics;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::partitions::Topics;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {

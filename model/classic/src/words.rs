@@ -2,7 +2,7 @@
 
 use super::message::{Assignment, Commit, Msg, Request, Response};
 use super::setting::Bounds;
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_engine::parts::partitions::Partitions;
 
 pub(crate) fn words(partitions: Partitions) -> String {
     Bounds { partitions: 3, ..Bounds::IDLE }.topics().words(partitions)

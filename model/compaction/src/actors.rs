@@ -12,8 +12,8 @@ use super::Setting;
 use super::broker::Broker;
 use super::message::{Msg, Timer};
 use super::reader::Reader;
-use crate::engine::copying::clone_by_field;
-use crate::engine::world::to;
+use fencepost_engine::copying::clone_by_field;
+use fencepost_engine::world::to;
 
 /// The state of a single actor, as Stateright passes it to a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -16,7 +16,7 @@ use super::message::Msg;
 use super::recovery::Moment;
 use super::round::Round;
 use super::snapshots::Snapshot;
-use crate::engine::copying::clone_by_field;
+use fencepost_engine::copying::clone_by_field;
 
 /// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

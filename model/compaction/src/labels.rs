@@ -6,7 +6,7 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
 
-use crate::protocols::shared::label_set::LabelSet;
+use fencepost_engine::parts::label_set::LabelSet;
 
 /// A case of a decision table, or a state change.
 ///

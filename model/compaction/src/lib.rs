@@ -68,6 +68,8 @@
 //! the variant `horizon-makes-dirty`, where a passed horizon triggers a round. The fixed variant does not include that
 //! rule.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 #![allow(
     clippy::trivially_copy_pass_by_ref,
     reason = "states and messages grow and shrink with the model; a signature should not change with their size"
@@ -99,14 +101,17 @@ pub(crate) mod snapshots;
 pub(crate) mod step;
 pub mod transactions;
 
+#[doc(hidden)]
+pub mod harness;
+
 use std::sync::Arc;
 
 use self::actors::{Actor, Part};
 use self::broker::{Broker, Effect};
 use self::labels::Labels;
 pub use self::setting::{Setting, bounds, mutant};
-use crate::engine::events::Events;
-use crate::engine::world::{Action, ActionOf, WorldState};
+use fencepost_engine::events::Events;
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 /// The compaction model for one configuration.
 #[derive(Clone, Debug)]

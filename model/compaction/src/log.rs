@@ -10,8 +10,8 @@ use super::batch::{Batch, Kind, NONE, UNKNOWN};
 use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Labels};
 use super::mutant::Mutant;
-use crate::engine::copying::clone_by_field;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::copying::clone_by_field;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// A log segment. Its batches are stored in [`Log::batches`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

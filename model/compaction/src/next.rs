@@ -13,7 +13,7 @@ use super::recovery::Moment;
 use super::round::Round;
 use super::step::Step;
 use super::{Setting, log_selection};
-use crate::protocols::shared::steps::steps;
+use fencepost_engine::parts::steps::steps;
 
 steps! {
     /// The steps that the replica `id` can start.

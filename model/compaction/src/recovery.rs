@@ -11,7 +11,7 @@ use super::labels::{Label, Labels};
 use super::log::Log;
 use super::mutant::Mutant;
 use super::recopy::{Output, swap};
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// The progress of a segment swap at the time of a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use fencepost_fixtures::variants::CompactionRules;
 use super::batch::{Batch, NONE};
 use super::labels::Labels;
 use super::log::{Log, Producer, Segment};
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 impl Log {
     /// Removes every batch that reaches `to`. The log ends at `to`, also if that was inside a batch.

@@ -14,7 +14,7 @@ use super::log::Log;
 use super::mutant::Mutant;
 use super::transactions::{Tracker, waiting};
 use super::{Setting, log_selection};
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// The size of [`Round::map`]: one slot per key, and one per marker type for the mutant that maps markers.
 pub const MAP_SLOTS: usize = MAX_KEYS + 2;

@@ -15,7 +15,7 @@ use super::labels::Labels;
 use super::log::{Log, Producer};
 use super::recopy::Output;
 use super::recovery::Moment;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 type Producers = [Producer; MAX_PRODUCERS];
 

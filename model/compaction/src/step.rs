@@ -12,7 +12,7 @@ use super::recovery::{Moment, recover_swap};
 use super::round::Round;
 use super::{Setting, monitor, next};
 #[cfg(test)]
-use crate::protocols::shared::corruption;
+use fencepost_unit_tests::corruption;
 
 impl Broker {
     /// Takes a step that the replica starts by itself.

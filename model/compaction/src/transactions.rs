@@ -10,7 +10,7 @@ use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Labels};
 use super::log::Entry;
 use super::mutant::Mutant;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// An aborted transaction whose first offset the scan has reached, but not yet its marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -5,14 +5,14 @@
 //! each with a path.
 //!
 //! ```console
-//! $ cargo run --release -p fencepost-core --example one_pair
+//! $ cargo run --release -p fencepost-consumer --example one_pair
 //! ```
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::search::{Number, Visit, search};
-use fencepost_core::engine::world::{World, WorldState};
-use fencepost_core::protocols::consumer::Consumer;
+use fencepost_consumer::Consumer;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::search::{Number, Visit, search};
+use fencepost_engine::world::{World, WorldState};
 
 /// The highest counts of records read twice and missed, each with the first state that has it.
 #[derive(Default)]

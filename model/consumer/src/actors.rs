@@ -10,7 +10,7 @@ use super::budget::refund;
 use super::client::Client;
 use super::cluster::Cluster;
 use super::message::{CLUSTER, CONSUMER, Msg, Timer};
-use crate::engine::world::to;
+use fencepost_engine::world::to;
 
 /// The state of either actor, as Stateright stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

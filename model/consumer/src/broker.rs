@@ -11,7 +11,8 @@ use super::labels::{Label, Labels};
 use super::log::{Epoch, EpochEnd, Epochs, Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{Fetch, Fetched, NOBODY, Refusal, Spec};
 use super::mutant::Mutant;
-use crate::protocols::replication::labels::Labels as CacheLabels;
+use fencepost_engine::parts::label_set::LabelSet;
+use fencepost_epoch_cache::Case;
 
 /// One broker's replica of the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +63,7 @@ impl Broker {
 
     fn add_epoch(&mut self, setting: &Setting, epoch: Epoch, start: Offset) {
         if !setting.bounds.old_format {
-            self.epochs.assign(epoch, start, &mut CacheLabels::default());
+            self.epochs.assign(epoch, start, &mut LabelSet::<Case>::default());
         }
     }
 
@@ -165,7 +166,7 @@ impl Broker {
             return Err(refusal);
         }
         let end = self.log.end();
-        let mut at = self.epochs.end_of(epoch, end, &mut CacheLabels::default());
+        let mut at = self.epochs.end_of(epoch, end, &mut LabelSet::<Case>::default());
         if at == EpochEnd::UNDEFINED {
             labels.mark(Label::EndUndefined);
             // Mutant: `FutureEpochEndsAtLogEnd` claims to have an epoch that it has never seen.

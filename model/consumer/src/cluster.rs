@@ -166,7 +166,7 @@ impl Cluster {
             Input::Timer(timer) => next::cluster_starts(self, setting, &mut answered, timer),
         }
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&original, &input, &mut answered, self);
+        fencepost_unit_tests::corruption::apply(&original, &input, &mut answered, self);
         monitor::observe_cluster(input, self);
         answered
     }

@@ -10,7 +10,8 @@ use super::Setting;
 use super::labels::{Label, Labels};
 use super::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
 use super::message::{Heard, Position, Refusal, Spec};
-use crate::protocols::replication::labels::Labels as CacheLabels;
+use fencepost_engine::parts::label_set::LabelSet;
+use fencepost_epoch_cache::Case;
 
 /// The client's reaction to an `OffsetsForLeaderEpoch` response during position validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,7 +134,7 @@ pub(crate) fn on_validation_reply(
 /// request epoch 0 -> "epoch 0 ends at 1". Both have epoch 0, so the logs diverge at offset 1.
 /// ```
 pub fn divergence(history: &Epochs, end: Offset, at: EpochEnd, labels: &mut Labels) -> (Offset, Epoch, bool) {
-    let own = history.end_of(at.epoch, end, &mut CacheLabels::default());
+    let own = history.end_of(at.epoch, end, &mut LabelSet::<Case>::default());
     if own.end == UNDEFINED {
         // The history has no end offset for this epoch, so the leader's response is the best estimate.
         return (at.end.min(end), at.epoch, true);

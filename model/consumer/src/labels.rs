@@ -10,7 +10,7 @@
 
 use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 
-use crate::protocols::shared::label_set::LabelSet;
+use fencepost_engine::parts::label_set::LabelSet;
 
 /// A branch of a decision, or a change of state. `message` is the description that users see.
 ///

@@ -42,6 +42,8 @@
 //! A record stands for a batch. A fetch returns all available records at once. An application's call and the following poll are one
 //! step. The group coordinator responds at once, and a producer has one transaction.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 #![allow(
     clippy::trivially_copy_pass_by_ref,
     reason = "states and messages grow and shrink with the model; a signature should not change with their size"
@@ -62,6 +64,9 @@ pub mod properties;
 pub(crate) mod setting;
 pub mod words;
 
+#[doc(hidden)]
+pub mod harness;
+
 use std::sync::Arc;
 
 use self::actors::Actor;
@@ -70,8 +75,8 @@ use self::cluster::Answered;
 use self::labels::Labels;
 use self::message::CONSUMER;
 pub use self::setting::{Setting, bounds, mutant};
-use crate::engine::events::Events;
-use crate::engine::world::{Action, ActionOf, WorldState};
+use fencepost_engine::events::Events;
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 /// The consumer model for one configuration.
 #[derive(Clone, Debug)]
@@ -108,7 +113,7 @@ impl Consumer {
     }
 
     /// Returns this configuration with metadata that travels in messages, as
-    /// [`actor_model`](crate::engine::actors::actor_model) requires. It has more states, because more is in flight.
+    /// [`actor_model`](fencepost_engine::actors::actor_model) requires. It has more states, because more is in flight.
     #[must_use]
     pub fn with_metadata_messages(&self) -> Self {
         let mut setting = self.setting;

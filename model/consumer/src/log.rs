@@ -8,8 +8,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use crate::protocols::replication::epochs::{EpochEnd, Epochs};
-pub use crate::protocols::replication::log::{Epoch, MAX_EPOCHS, MAX_OFFSETS, Offset, UNDEFINED};
+pub use fencepost_epoch_cache::{Epoch, MAX_EPOCHS, MAX_OFFSETS, Offset, UNDEFINED};
+pub use fencepost_epoch_cache::{EpochEnd, Epochs};
 
 /// The role of a record in a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

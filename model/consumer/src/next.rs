@@ -11,7 +11,7 @@ use super::cluster::{Answered, Cluster};
 use super::labels::{Label, Labels};
 use super::log::{Kind, MAX_EPOCHS, Offset, UNDEFINED};
 use super::message::{Heard, Msg, NOBODY, Purpose, Target, Timer};
-use crate::protocols::shared::steps::steps;
+use fencepost_engine::parts::steps::steps;
 
 steps! {
     /// The steps that the cluster can start.

@@ -8,9 +8,9 @@ use super::client::State as PositionState;
 use super::log::{Kind, UNDEFINED};
 use super::message::{Fetched, Msg, NOBODY, Refusal};
 use super::monitor::{fault, judge, left};
-use crate::engine::condition::Condition;
-use crate::engine::protocol::Claim;
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 type State = WorldState<Consumer>;
 

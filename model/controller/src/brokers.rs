@@ -11,7 +11,7 @@ use super::metadata::{Image, MOST_BROKERS, Partition, Set};
 use super::monitor::{self, BrokerGhostState};
 use super::setting::{ClusterBudget, Setting, spend};
 #[cfg(test)]
-use crate::protocols::shared::corruption;
+use fencepost_unit_tests::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Brokers {

@@ -1,7 +1,7 @@
 //! Computes one change of the partition (`docs/protocols/controller.md` 2; Kafka's `PartitionChangeBuilder`).
 
 use super::fixes;
-use super::labels::{Label, Labels};
+use super::labels::{Label, Labels, note_election, note_elr};
 use super::message::Error;
 use super::metadata::{Image, LastLeader, Partition, Set};
 use super::setting::{Mutant, Setting};
@@ -151,7 +151,7 @@ impl<'a> Change<'a> {
         self.new.elr = candidates - self.unclean;
         fixes::update_last_known_elr(self, candidates);
         fixes::removed_leaves_elr(self);
-        labels.note_elr(self, candidates);
+        note_elr(labels, self, candidates);
     }
 
     /// The minimum is never above the number of replicas (`ReplicationControlManager#getTopicEffectiveMinIsr`).
@@ -164,7 +164,7 @@ impl<'a> Change<'a> {
         let election = self.elect()?;
         if election.leader() != self.old.leader {
             self.replace_leader(election);
-            labels.note_election(election);
+            note_election(labels, election);
         }
         fixes::election_completes_reassignment(self, labels);
         Ok(())

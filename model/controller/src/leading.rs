@@ -3,6 +3,7 @@
 
 use super::brokers::{Broker, Brokers, Leader, Log, Output};
 use super::fixes;
+use super::labels::{note_acknowledgement, note_deletion};
 use super::message::{Error, Proposal, Update};
 use super::metadata::Set;
 use super::setting::{Mutant, Setting};
@@ -152,7 +153,7 @@ impl Brokers {
                 log.high_watermark = end.min(log.records.len()).max(log.start);
             }
         }
-        out.labels.note_acknowledgement(acknowledged, self.broker(id).min_isr, &self.latest);
+        note_acknowledgement(&mut out.labels, acknowledged, self.broker(id).min_isr, &self.latest);
     }
 
     /// `Partition#deleteRecordsOnLeader`.
@@ -173,7 +174,7 @@ impl Brokers {
         if !fetched.covers(awaited_by_deletion(setting, broker, leader)) {
             return;
         }
-        out.labels.note_deletion(leader, fetched);
+        note_deletion(&mut out.labels, leader, fetched);
         self.leading(id).1.deletion = None;
         out.low_watermarks[usize::from(id)] = Some(offset);
     }

@@ -14,6 +14,8 @@
 //! brokers are [`brokers`] and [`leading`]. Then read [`monitor`] and [`properties`].
 //! To see only Kafka's rules, skip the calls to [`fixes`] and [`labels`], and the guards that name a rule or a mutant.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
 mod admin;
@@ -34,6 +36,9 @@ pub(crate) mod requests;
 pub(crate) mod resend;
 pub mod setting;
 
+#[doc(hidden)]
+pub mod harness;
+
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
@@ -44,8 +49,8 @@ use self::labels::Labels;
 use self::message::{Step, Update};
 use self::quorum::Quorum;
 use self::setting::Setting;
-use crate::engine::events::Events;
-use crate::engine::world::{index_of, to};
+use fencepost_engine::events::Events;
+use fencepost_engine::world::{index_of, to};
 
 /// The actors' indices.
 pub const QUORUM: u8 = 0;

@@ -4,9 +4,9 @@ use super::Controller;
 use super::cluster::Cluster;
 use super::metadata::Set;
 use super::setting::Bounds;
-use crate::engine::condition::Condition;
-use crate::engine::protocol::Claim;
-use crate::engine::world::{World, WorldState};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::{World, WorldState};
 
 type System = WorldState<Controller>;
 

@@ -5,14 +5,14 @@ use serde::{Deserialize, Serialize};
 
 use super::admin::{cancelled, reassigned};
 use super::change::{Change, merged};
-use super::labels::Labels;
+use super::labels::{Labels, note_record, note_request};
 use super::message::{Error, Step, Update, broker_step};
 use super::metadata::{Image, MOST_BROKERS, Partition, Registration, Replicas, Set};
 use super::monitor::{self, ControllerGhostState};
 use super::resend::Copies;
 use super::setting::{ControllerBudget, Setting};
 #[cfg(test)]
-use crate::protocols::shared::corruption;
+use fencepost_unit_tests::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Quorum {
@@ -62,7 +62,7 @@ impl Quorum {
         let before = *self;
         #[cfg_attr(not(test), expect(unused_mut, reason = "the tests corrupt it"))]
         let mut error = self.decide(setting, step, labels).err();
-        labels.note_request(setting, step, (&before.image, &self.image), error);
+        note_request(labels, setting, step, (&before.image, &self.image), error);
         // An exception discards all the records of its request.
         if error == Some(Error::UnknownServerError) {
             *self = before;
@@ -130,7 +130,7 @@ impl Quorum {
         let current = self.image.partition.as_mut().expect("a request that changes a partition does not delete it");
         let new = change.build(labels)?;
         *current = merged(change.old, current, &new);
-        labels.note_record(change.old, &new);
+        note_record(labels, change.old, &new);
         Ok(())
     }
 

@@ -4,8 +4,8 @@ use fencepost_fixtures::variants::controller::ControllerRules;
 use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;
-use crate::engine::keys::ANY;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::keys::ANY;
+use fencepost_engine::parts::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {

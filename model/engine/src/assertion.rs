@@ -57,7 +57,7 @@ pub(crate) fn with_steps<P: Protocol, T>(model: &P, work: impl FnOnce(&mut Vec<A
 }
 
 /// Runs `work`. A panic continues with the name of the configuration.
-pub(crate) fn within<T>(configuration: &str, work: impl FnOnce() -> T) -> T {
+pub fn within<T>(configuration: &str, work: impl FnOnce() -> T) -> T {
     catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|panic| {
         let configuration = configuration.to_owned();
         resume_unwind(Box::new(FailedAssertion { configuration, ..FailedAssertion::of(&*panic) }))

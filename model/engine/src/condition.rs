@@ -10,8 +10,8 @@ type Test<P> = fn(&World<P>, &WorldState<P>) -> bool;
 
 /// An assumption of some properties that an event, such as an unclean election, has not happened.
 pub struct Condition<P: Protocol> {
-    pub(crate) scope: ConditionScope,
-    pub(crate) is_left: fn(&World<P>, &WorldState<P>) -> bool,
+    pub scope: ConditionScope,
+    pub is_left: fn(&World<P>, &WorldState<P>) -> bool,
 }
 
 /// Where a condition switches properties off, and which ones.

@@ -4,7 +4,7 @@
 use smallvec::SmallVec;
 
 #[inline]
-pub(crate) fn copied<T: Copy, const N: usize>(items: &[T]) -> SmallVec<T, N> {
+pub fn copied<T: Copy, const N: usize>(items: &[T]) -> SmallVec<T, N> {
     let mut copy = SmallVec::new();
     if !items.is_empty() {
         copy.extend_from_slice_copy(items);
@@ -13,7 +13,7 @@ pub(crate) fn copied<T: Copy, const N: usize>(items: &[T]) -> SmallVec<T, N> {
 }
 
 #[inline]
-pub(crate) fn overwrite<T: Copy, const N: usize>(list: &mut SmallVec<T, N>, items: &[T]) {
+pub fn overwrite<T: Copy, const N: usize>(list: &mut SmallVec<T, N>, items: &[T]) {
     let old = list.as_mut_slice();
     if old.len() != items.len() {
         resize_to(list, items);
@@ -30,6 +30,7 @@ fn resize_to<T: Copy, const N: usize>(list: &mut SmallVec<T, N>, items: &[T]) {
 }
 
 /// Implements `Clone` for a struct. Its `SmallVec`s come after `lists`. A missing field does not compile.
+#[macro_export]
 macro_rules! clone_by_field {
     ($name:ty: $($field:ident),* $(; lists: $($list:ident),*)?) => {
         impl Clone for $name {
@@ -37,16 +38,16 @@ macro_rules! clone_by_field {
             fn clone(&self) -> Self {
                 Self {
                     $($field: Clone::clone(&self.$field),)*
-                    $($($list: $crate::engine::copying::copied(&self.$list),)*)?
+                    $($($list: $crate::copying::copied(&self.$list),)*)?
                 }
             }
 
             #[inline]
             fn clone_from(&mut self, source: &Self) {
                 $(self.$field.clone_from(&source.$field);)*
-                $($($crate::engine::copying::overwrite(&mut self.$list, &source.$list);)*)?
+                $($($crate::copying::overwrite(&mut self.$list, &source.$list);)*)?
             }
         }
     };
 }
-pub(crate) use clone_by_field;
+pub use clone_by_field;

@@ -38,7 +38,7 @@ pub(crate) fn counts_diagrams() -> bool {
     PRICES.get().diagram_ns != 0
 }
 
-pub(crate) fn spend(count: u64, price: fn(Prices) -> u64) {
+pub fn spend(count: u64, price: fn(Prices) -> u64) {
     SPENT.set(SPENT.get() + Duration::from_nanos(count * price(PRICES.get())));
 }
 

@@ -14,7 +14,7 @@ use super::protocol::Protocol;
 use super::world::{ActionOf, STATE_HASHER, World};
 
 /// A state or an action of any protocol.
-pub(crate) struct Opaque(Box<dyn Value>);
+pub struct Opaque(Box<dyn Value>);
 
 trait Value: Any + Debug + Send + Sync {
     fn fingerprint(&self) -> u64;
@@ -125,7 +125,7 @@ impl<P: Protocol> AnyWorld for World<P> {
 }
 
 /// A Stateright model with the states, actions and properties of a [`World`].
-pub(crate) struct ErasedWorld(Box<dyn AnyWorld>);
+pub struct ErasedWorld(Box<dyn AnyWorld>);
 
 impl ErasedWorld {
     pub(crate) fn new<P: Protocol>(world: World<P>) -> Self {
@@ -134,7 +134,7 @@ impl ErasedWorld {
     }
 
     /// Serves Stateright's explorer, and blocks while it runs.
-    pub(crate) fn serve(self, address: SocketAddr) {
+    pub fn serve(self, address: SocketAddr) {
         self.checker().serve(address);
     }
 }
@@ -195,12 +195,11 @@ impl Model for ErasedWorld {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::protocol::Catalogue;
-    use crate::protocols::fencing::Fencing;
+    use crate::counters::Counters;
 
     #[test]
     fn each_property_keeps_its_own_condition() {
-        let world = World::new(Fencing::configurations().remove(0).protocol);
+        let world = World::new(Counters);
         for chosen in 0..u64::BITS {
             let property = |index| Property::always("", if index == chosen { |_, _| true } else { |_, _| false });
             let model = ErasedWorld::new(World { properties: (0..u64::BITS).map(property).collect(), ..world.clone() });

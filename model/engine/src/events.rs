@@ -73,12 +73,12 @@ impl<E: PartialEq + VariantArray> Marks<E> {
 
     #[inline]
     #[expect(clippy::needless_pass_by_value, reason = "an event is one byte")]
-    pub(crate) fn add(&mut self, event: E) {
+    pub fn add(&mut self, event: E) {
         self.0 |= 1 << E::VARIANTS.iter().position(|other| *other == event).expect("the list has every case");
     }
 
     #[inline]
-    pub(crate) fn add_if(&mut self, happened: bool, event: E) {
+    pub fn add_if(&mut self, happened: bool, event: E) {
         if happened {
             self.add(event);
         }
@@ -138,7 +138,7 @@ impl Declared {
 }
 
 impl<P: Protocol> Events<P> {
-    pub(crate) fn new() -> Self
+    pub fn new() -> Self
     where
         P: Eventful,
     {
@@ -158,13 +158,13 @@ impl<P: Protocol> Events<P> {
     }
 
     #[inline]
-    pub(crate) fn record(&self, model: &P, before: &P::ActorState, action: &ActionOf<P>, after: &P::ActorState) {
+    pub fn record(&self, model: &P, before: &P::ActorState, action: &ActionOf<P>, after: &P::ActorState) {
         self.add_bits(self.of_step(model, before, action, after));
     }
 
     /// Records the events of a step that [`Protocol::handle_in_place`] has taken.
     #[inline]
-    pub(crate) fn mark(&self, mark: impl FnOnce(&mut Marks<P::Event>))
+    pub fn mark(&self, mark: impl FnOnce(&mut Marks<P::Event>))
     where
         P: Eventful,
     {
@@ -179,12 +179,12 @@ impl<P: Protocol> Events<P> {
 
     /// The events so far, one bit each.
     #[inline]
-    pub(crate) fn bits(&self) -> u64 {
+    pub fn bits(&self) -> u64 {
         self.seen.load(Ordering::Relaxed)
     }
 
     #[inline]
-    pub(crate) fn add_bits(&self, bits: u64) {
+    pub fn add_bits(&self, bits: u64) {
         // A write at every step would make the threads fight over the cache line.
         if bits & !self.bits() != 0 {
             self.seen.fetch_or(bits, Ordering::Relaxed);
@@ -192,19 +192,19 @@ impl<P: Protocol> Events<P> {
     }
 
     /// Runs a search whose steps do not count.
-    pub(crate) fn unrecorded<T>(&self, search: impl FnOnce() -> T) -> T {
+    pub fn unrecorded<T>(&self, search: impl FnOnce() -> T) -> T {
         let (before, result) = (self.bits(), search());
         self.seen.store(before, Ordering::Relaxed);
         result
     }
 
-    pub(crate) fn observed(&self, model: &P) -> Observed {
+    pub fn observed(&self, model: &P) -> Observed {
         let declared = (self.declared)(model);
         Observed { occurred: declared.named(self.bits()).collect(), faults: declared.faults, work: declared.work }
     }
 
     /// Every name that a trigger can use.
-    pub(crate) fn names(&self, model: &P) -> Vec<String> {
+    pub fn names(&self, model: &P) -> Vec<String> {
         let Declared { events, labels, .. } = (self.declared)(model);
         let labels = labels.iter().map(|label| format!("{label:?}"));
         events.into_iter().chain([LAST]).map(str::to_owned).chain(labels).collect()
@@ -217,7 +217,7 @@ impl<P: Protocol> Events<P> {
 
     /// The names of the events and labels of a path to a violation: those of its initial state, those of each step, and
     /// those of the steps `ahead`, which the violated property has supposed.
-    pub(crate) fn of_path(&self, model: &P, path: &Walk<P>, ahead: Steps<P>) -> Vec<Vec<String>> {
+    pub fn of_path(&self, model: &P, path: &Walk<P>, ahead: Steps<P>) -> Vec<Vec<String>> {
         let (declared, mut steps, mut walk) = ((self.declared)(model), Vec::new(), path.to_vec());
         for (action, state) in ahead {
             walk.last_mut().expect("a path has a state").1 = Some(action);

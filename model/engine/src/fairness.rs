@@ -9,18 +9,18 @@ pub type Timers<P> = Vec<(u8, <P as Protocol>::Timer)>;
 /// A model's schedule and goals.
 pub struct Fairness<P: Protocol> {
     /// Work counts as endless after this many rounds.
-    pub(crate) rounds: usize,
+    pub rounds: usize,
     /// True for a timer that fires sooner or later if it stays enabled.
-    pub(crate) is_routine: fn(P::Timer) -> bool,
+    pub is_routine: fn(P::Timer) -> bool,
     /// The timeouts that are due. The bounds limit them, but a real cluster does not.
-    pub(crate) timeouts: fn(&P, &WorldState<P>) -> Timers<P>,
+    pub timeouts: fn(&P, &WorldState<P>) -> Timers<P>,
     /// False if another step could exceed a fixed size of the model. The run then decides nothing.
-    pub(crate) has_room: fn(&P::Actors) -> bool,
+    pub has_room: fn(&P::Actors) -> bool,
     /// The first goal that the state does not meet.
-    pub(crate) unmet: fn(&P, &P::Actors) -> Option<&'static str>,
+    pub unmet: fn(&P, &P::Actors) -> Option<&'static str>,
 }
 
 /// Returns the first goal that is not met. A goal that others depend on must come before them.
-pub(crate) fn first_unmet(goals: &[(&'static str, bool)]) -> Option<&'static str> {
+pub fn first_unmet(goals: &[(&'static str, bool)]) -> Option<&'static str> {
     goals.iter().find(|(_, is_met)| !is_met).map(|(goal, _)| *goal)
 }

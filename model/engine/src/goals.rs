@@ -1,12 +1,12 @@
 //! Finds the shortest path to each violation or labelled step for which `export` writes a trace (a *goal*). One search
 //! of a configuration's states serves all its goals.
 
-use crate::engine::limits::{Limits, Silent, StopReason};
-use crate::engine::path::{Indices, PathError, walk};
-use crate::engine::protocol::{Aim, Catalogue, Protocol};
-use crate::engine::state_space::StateSpace;
-use crate::engine::survey::{Request, SearchResult};
-use crate::engine::world::World;
+use crate::limits::{Limits, Silent, StopReason};
+use crate::path::{Indices, PathError, walk};
+use crate::protocol::{Aim, Catalogue, Protocol};
+use crate::state_space::StateSpace;
+use crate::survey::{Request, SearchResult};
+use crate::world::World;
 
 /// The result of a search for goals.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,7 +50,7 @@ fn resolve<P: Protocol>(protocol: &P, aim: &Aim) -> Result<Resolved, AimError> {
     }
 }
 
-pub(crate) fn seek_in<P: Protocol>(
+pub fn seek_in<P: Protocol>(
     space: StateSpace,
     protocol: &P,
     aims: &[&Aim],

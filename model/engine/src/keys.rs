@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::events::Fault;
 
 /// A budget that never runs out, as a model stores it and as users write it.
-pub(crate) const ANY: u8 = u8::MAX;
+pub const ANY: u8 = u8::MAX;
 pub const ANY_NAME: &str = "any";
 
 /// Converts the value of a Kafka setting to a value of the corresponding bound, given the bound's current value.
@@ -22,8 +22,8 @@ type Store<'a> = Box<dyn FnMut(&str) -> Option<()> + 'a>;
 
 /// A bound that users can set by name, with access to the field that stores it.
 pub struct Key<'a> {
-    pub(crate) about: About,
-    pub(crate) store: Store<'a>,
+    pub about: About,
+    pub store: Store<'a>,
 }
 
 /// The description of a bound that users can set by name.
@@ -99,7 +99,7 @@ impl About {
     }
 
     /// The options of a [`Key::choice`]. Other keys have none.
-    pub(crate) fn options(&self) -> &[Value] {
+    pub fn options(&self) -> &[Value] {
         if let Domain::Choice(options) = &self.domain { options } else { &[] }
     }
 
@@ -179,7 +179,7 @@ impl<'a> Key<'a> {
     }
 
     /// A number of faults up to `most`, or `any`, which is stored as [`ANY`].
-    pub(crate) fn budget(name: &str, field: &'a mut u8, most: u8, help: &str) -> Self {
+    pub fn budget(name: &str, field: &'a mut u8, most: u8, help: &str) -> Self {
         let value = if *field == ANY { Value::from(ANY_NAME) } else { Value::from(*field) };
         let store = move |text: &str| {
             let unlimited = text.eq_ignore_ascii_case(ANY_NAME).then_some(ANY);
@@ -189,7 +189,7 @@ impl<'a> Key<'a> {
     }
 
     /// A number in `range`, or `none`.
-    pub(crate) fn optional(name: &str, field: &'a mut Option<u8>, range: RangeInclusive<u8>, help: &str) -> Self {
+    pub fn optional(name: &str, field: &'a mut Option<u8>, range: RangeInclusive<u8>, help: &str) -> Self {
         let (domain, value) = (Domain::Optional(range.clone()), field.map_or_else(|| Value::from("none"), Value::from));
         let store = move |text: &str| {
             *field = if text.eq_ignore_ascii_case("none") { None } else { Some(number_in(&range, text)?) };
@@ -222,7 +222,7 @@ impl<'a> Key<'a> {
     }
 
     /// Like [`Self::choice`], for options that are built once. `store` receives the position of one.
-    pub(crate) fn indexed(
+    pub fn indexed(
         name: &str,
         current: usize,
         options: Arc<[Value]>,
@@ -235,13 +235,13 @@ impl<'a> Key<'a> {
     }
 
     /// A set of names, stored as one bit each.
-    pub(crate) fn set(name: &str, field: &'a mut u8, members: &'static [&str], help: &str) -> Self {
+    pub fn set(name: &str, field: &'a mut u8, members: &'static [&str], help: &str) -> Self {
         let chosen = (0..members.len()).filter(|at| *field >> at & 1 == 1).collect::<Vec<_>>();
         Self::subset(name, &chosen, members, help, |chosen| *field = chosen.iter().map(|at| 1 << at).sum())
     }
 
     /// A set of names. `store` receives their positions in ascending order.
-    pub(crate) fn subset(
+    pub fn subset(
         name: &str,
         chosen: &[usize],
         members: &'static [&str],
@@ -261,7 +261,7 @@ impl<'a> Key<'a> {
     }
 
     /// One number per broker. A single number applies to all; a longer list is padded with zeros.
-    pub(crate) fn per_broker(name: &str, field: &'a mut [u8], most: u8, help: &str) -> Self {
+    pub fn per_broker(name: &str, field: &'a mut [u8], most: u8, help: &str) -> Self {
         let (domain, value) = (Domain::PerBroker(0..=most, field.len()), Value::from(&*field));
         let store = move |text: &str| {
             let numbers = items(text).map(|item| number_in(&(0..=most), item));
@@ -275,44 +275,44 @@ impl<'a> Key<'a> {
     }
 
     /// Replaces a long list of allowed values by a description.
-    pub(crate) fn allowing(mut self, summary: &'static str) -> Self {
+    pub fn allowing(mut self, summary: &'static str) -> Self {
         self.about.summary = Some(summary);
         self
     }
 
     /// Declares a fault that the key enables unless it is 0, `false` or `none`. It has occurred once a step has `event`.
     /// Reports call it `words`.
-    pub(crate) fn fault(self, event: impl Into<&'static str>, words: &'static str) -> Self {
+    pub fn fault(self, event: impl Into<&'static str>, words: &'static str) -> Self {
         let enabled = is_on(&self.about.value);
         self.fault_if(enabled, event, words)
     }
 
     /// Like [`Self::fault`], where the key's value alone does not say if the user asked for the fault.
-    pub(crate) fn fault_if(mut self, enabled: bool, event: impl Into<&'static str>, words: &'static str) -> Self {
+    pub fn fault_if(mut self, enabled: bool, event: impl Into<&'static str>, words: &'static str) -> Self {
         let key = self.about.name.clone();
         self.about.faults.push(Fault { event: event.into(), words, key, enabled, unblocked: true, needs: None });
         self
     }
 
     /// Says what else the last fault needs. `met` is false if the other keys certainly rule that out.
-    pub(crate) fn needs(mut self, met: bool, what: &'static str) -> Self {
+    pub fn needs(mut self, met: bool, what: &'static str) -> Self {
         let fault = self.about.faults.last_mut().expect("the key has a fault");
         (fault.unblocked, fault.needs) = (met, Some(what));
         self
     }
 
     /// Adds the name of the Kafka setting that has the same meaning.
-    pub(crate) fn kafka(self, name: &'static str) -> Self {
+    pub fn kafka(self, name: &'static str) -> Self {
         self.kafka_as(name, |value, _| value.to_owned())
     }
 
-    pub(crate) fn kafka_as(mut self, name: &'static str, translate: Translate) -> Self {
+    pub fn kafka_as(mut self, name: &'static str, translate: Translate) -> Self {
         self.about.kafka_name = Some((name, translate));
         self
     }
 
     /// Adds the name of a Kafka setting that switches on the events that this bound limits.
-    pub(crate) fn kafka_switch(self, name: &'static str) -> Self {
+    pub fn kafka_switch(self, name: &'static str) -> Self {
         self.kafka_as(name, |value, budget| match value.to_ascii_lowercase().as_str() {
             "true" => budget.as_u64().unwrap_or(0).max(1).to_string(),
             "false" => "0".to_owned(),
@@ -322,17 +322,17 @@ impl<'a> Key<'a> {
 }
 
 /// Checks that `value`, which is computed from several bounds, lies in `range`.
-pub(crate) fn within(what: impl Display, value: u8, range: RangeInclusive<u8>) -> Result<(), String> {
+pub fn within(what: impl Display, value: u8, range: RangeInclusive<u8>) -> Result<(), String> {
     require(range.contains(&value), format_args!("{what} is {value}; allowed: {}", words(&range)))
 }
 
-pub(crate) fn require(condition: bool, problem: impl Display) -> Result<(), String> {
+pub fn require(condition: bool, problem: impl Display) -> Result<(), String> {
     if condition { Ok(()) } else { Err(problem.to_string()) }
 }
 
 /// Refuses a bound that singles out a broker that does not exist, because it would have no effect. `sets` have one bit per
 /// broker, and `budgets` one number. A value that is the same for all of `names` singles out none.
-pub(crate) fn only_existing_brokers(
+pub fn only_existing_brokers(
     names: &[&str],
     brokers: u8,
     sets: &[(&str, u8)],
@@ -352,6 +352,6 @@ pub(crate) fn only_existing_brokers(
 }
 
 /// Translates a Kafka setting that turns a feature off with 0.
-pub(crate) fn positive(value: &str, _: &Value) -> String {
+pub fn positive(value: &str, _: &Value) -> String {
     value.parse::<u64>().map_or_else(|_| value.to_owned(), |number| (number > 0).to_string())
 }

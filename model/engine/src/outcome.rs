@@ -31,29 +31,29 @@ pub enum Service {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Impact {
     /// The acknowledged records that are lost, one bit each. A model may use one bit for all of them.
-    pub(crate) lost: u8,
+    pub lost: u8,
     /// The acknowledged records, whether lost or not.
-    pub(crate) acknowledged: u8,
+    pub acknowledged: u8,
     /// One bit per [`Service`].
-    pub(crate) services: u8,
+    pub services: u8,
     /// True if the model does not say how the system continues, as after an exception.
-    pub(crate) is_undefined: bool,
+    pub is_undefined: bool,
 }
 
 impl Impact {
     /// The outcome in a model that does not tell its records apart.
-    pub(crate) fn losing(has_lost: bool) -> Self {
+    pub fn losing(has_lost: bool) -> Self {
         Self { lost: has_lost.into(), acknowledged: 1, ..Self::default() }
     }
 
-    pub(crate) fn with(mut self, service: Service, is_provided: bool) -> Self {
+    pub fn with(mut self, service: Service, is_provided: bool) -> Self {
         self.services |= u8::from(is_provided) << service as u8;
         self
     }
 }
 
 /// True if the state violates the property with this id.
-pub(crate) fn violates<P: Protocol>(world: &World<P>, state: &WorldState<P>, id: &str) -> bool {
+pub fn violates<P: Protocol>(world: &World<P>, state: &WorldState<P>, id: &str) -> bool {
     let claim = world.protocol.properties().iter().find(|claim| claim.id == id).expect("the model has this property");
     !(claim.holds)(world, state)
 }

@@ -14,10 +14,10 @@ use stateright::actor::{
 };
 use stateright::{Checker, Expectation, Model, Property};
 
-use crate::engine::actors::actor_model;
-use crate::engine::path::Indices;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState, index_of};
+use crate::actors::actor_model;
+use crate::path::Indices;
+use crate::protocol::Protocol;
+use crate::world::{Action, ActionOf, Envelope, World, WorldState, index_of};
 
 type Reference<P> = ActorModel<<P as Protocol>::Actor, (), ()>;
 type ReferenceAction<P> = ActorModelAction<<P as Protocol>::Msg, <P as Protocol>::Timer, ()>;

@@ -9,8 +9,8 @@ use std::str::FromStr;
 
 use stateright::Model;
 
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::protocol::Protocol;
+use crate::world::{ActionOf, World, WorldState};
 
 /// A path as the index of an initial state followed by action indices. Its text form is `0/0/3`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -13,14 +13,14 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::Actor;
 
-use crate::engine::condition::Condition;
-use crate::engine::events::{Events, Fault};
-use crate::engine::fairness::Fairness;
-use crate::engine::keys::Key;
-use crate::engine::outcome::{Impact, Role};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::verbs::{Undone, Verbs};
-use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use crate::condition::Condition;
+use crate::events::{Events, Fault};
+use crate::fairness::Fairness;
+use crate::keys::Key;
+use crate::outcome::{Impact, Role};
+use crate::scene::{Harm, Scene};
+use crate::verbs::{Undone, Verbs};
+use crate::world::{Action, ActionOf, Envelope, World, WorldState};
 
 /// The states of a path, each with the action taken from it, as in Stateright's `Path::into_vec`. The last state has no
 /// action.

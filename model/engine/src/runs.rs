@@ -13,11 +13,11 @@ use std::time::{Duration, Instant};
 
 use stateright::{Checker, Model, Property};
 
-use crate::engine::erased::ErasedWorld;
-use crate::engine::limits::{Limits, Observer, Progress, StopReason, resident_bytes};
-use crate::engine::path::Indices;
-use crate::engine::protocol::{Claim, Protocol};
-use crate::engine::world::{Control, World};
+use crate::erased::ErasedWorld;
+use crate::limits::{Limits, Observer, Progress, StopReason, resident_bytes};
+use crate::path::Indices;
+use crate::protocol::{Claim, Protocol};
+use crate::world::{Control, World};
 
 /// How often [`watch`] checks the limits and reports progress.
 const INTERVAL: Duration = Duration::from_millis(50);

@@ -11,24 +11,24 @@ use serde::Serialize;
 /// A state, and what the step that led to it did. A protocol without pictures uses the empty default.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
-    pub(crate) columns: Vec<String>,
-    pub(crate) rows: Vec<Row>,
+    pub columns: Vec<String>,
+    pub rows: Vec<Row>,
     /// The step in words, if the states before and after it say more than its action does.
-    pub(crate) action: Option<String>,
+    pub action: Option<String>,
     /// The lane in which the step happens, if that depends on the state or is no actor's.
-    pub(crate) lane: Option<String>,
+    pub lane: Option<String>,
     /// Who caused the step, if the model has no message for that: a producer, the cleaner or the controller.
-    pub(crate) cause: Option<String>,
+    pub cause: Option<String>,
     /// The lanes that the step reaches without a message of their own.
-    pub(crate) targets: Vec<String>,
+    pub targets: Vec<String>,
     /// The harm that this step does after an earlier state has violated the property with this id.
-    pub(crate) outcomes: Vec<(&'static str, Harm)>,
+    pub outcomes: Vec<(&'static str, Harm)>,
     pub events: Vec<Event>,
 }
 
 impl Scene {
     /// A scene with one column per offset below `end`, and at least one.
-    pub(crate) fn of_offsets(end: u8) -> Self {
+    pub fn of_offsets(end: u8) -> Self {
         Self { columns: (0..end.max(1)).map(|offset| format!("offset {offset}")).collect(), ..Self::default() }
     }
 
@@ -53,19 +53,19 @@ impl Scene {
         self.events.push(Event { text, from: None, to: None });
     }
 
-    pub(crate) fn note_if(&mut self, applies: bool, text: impl Display) {
+    pub fn note_if(&mut self, applies: bool, text: impl Display) {
         if applies {
             self.note(text.to_string());
         }
     }
 
     /// Notes an output to a party that is not an actor of the model.
-    pub(crate) fn output(&mut self, to: &'static str, text: String) {
+    pub fn output(&mut self, to: &'static str, text: String) {
         self.events.push(Event { text, from: None, to: Some(to) });
     }
 
     /// Like [`Self::output`], for a step that reaches several lanes.
-    pub(crate) fn output_from(&mut self, from: &'static str, to: &'static str, text: String) {
+    pub fn output_from(&mut self, from: &'static str, to: &'static str, text: String) {
         self.events.push(Event { text, from: Some(from), to: Some(to) });
     }
 }
@@ -83,19 +83,19 @@ pub struct Event {
 pub struct Row {
     pub(crate) name: String,
     /// Named values, such as the leader epoch.
-    pub(crate) facts: Vec<(&'static str, String)>,
+    pub facts: Vec<(&'static str, String)>,
     /// The names of the facts that only show what a rule reads. Two runs that differ in them have not yet decided differently.
     inputs: Vec<&'static str>,
     /// Named positions at the left edge of a column, such as the high watermark.
-    pub(crate) pointers: Vec<(&'static str, u8)>,
+    pub pointers: Vec<(&'static str, u8)>,
     /// Named groups of columns, such as segments.
-    pub(crate) spans: Vec<(String, Range<u8>)>,
+    pub spans: Vec<(String, Range<u8>)>,
     pub(crate) cells: Vec<Cell>,
     /// If set, a cell that disappears stays visible, struck out and labelled with this word.
-    pub(crate) removal: Option<&'static str>,
+    pub removal: Option<&'static str>,
     /// The lane that has this row's status, if its name is not the row's.
-    pub(crate) lane: Option<String>,
-    pub(crate) status: Status,
+    pub lane: Option<String>,
+    pub status: Status,
     /// The values in which the actor's metadata is out of date.
     pub(crate) beliefs: Vec<Belief>,
 }
@@ -103,7 +103,7 @@ pub struct Row {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Status {
+pub enum Status {
     #[default]
     Running,
     /// The process runs, but the controller or the coordinator has fenced it.
@@ -132,12 +132,12 @@ impl Row {
         self
     }
 
-    pub(crate) fn fact_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
+    pub fn fact_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
         if shown { self.fact(name, value) } else { self }
     }
 
     /// Adds a fact that a rule reads.
-    pub(crate) fn input_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
+    pub fn input_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
         self.inputs.push(name);
         self.fact_if(shown, name, value)
     }
@@ -150,7 +150,7 @@ impl Row {
     }
 
     /// Records a value of the actor's metadata, if the controller or the coordinator has another.
-    pub(crate) fn believes(&mut self, name: &'static str, believed: impl Display, actual: impl Display) -> &mut Self {
+    pub fn believes(&mut self, name: &'static str, believed: impl Display, actual: impl Display) -> &mut Self {
         let (believed, actual) = (believed.to_string(), actual.to_string());
         self.beliefs.extend((believed != actual).then_some(Belief { name, believed, actual }));
         self
@@ -172,13 +172,13 @@ impl Row {
         fact.or_else(|| self.pointers.iter().find(|(own, _)| *own == name).map(|(_, column)| column.to_string()))
     }
 
-    pub(crate) fn cell(&self, column: u8) -> Option<&Cell> {
+    pub fn cell(&self, column: u8) -> Option<&Cell> {
         self.cells.iter().find(|cell| cell.column == column)
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Cell {
+pub struct Cell {
     pub(crate) column: u8,
     /// An index into the palette. The text or the notes must say the same in words.
     pub(crate) colour: u8,
@@ -204,7 +204,7 @@ pub struct Harm {
     /// The facts or pointers that break the property: a row's name and theirs.
     pub(crate) facts: Vec<(String, &'static str)>,
     /// If the violation concerns a message in flight: its index in the network, and what would happen if it arrived.
-    pub(crate) delivery: Option<(usize, &'static str)>,
+    pub delivery: Option<(usize, &'static str)>,
 }
 
 impl Harm {
@@ -215,7 +215,7 @@ impl Harm {
     }
 
     /// Highlights one of a row's facts or pointers.
-    pub(crate) fn mark_fact(mut self, row: impl Display, fact: &'static str) -> Self {
+    pub fn mark_fact(mut self, row: impl Display, fact: &'static str) -> Self {
         self.facts.push((row.to_string(), fact));
         self
     }
@@ -226,13 +226,13 @@ impl Harm {
         self.mark_as(row, column, label)
     }
 
-    pub(crate) fn mark_as(mut self, row: impl Display, column: u8, label: impl Display) -> Self {
+    pub fn mark_as(mut self, row: impl Display, column: u8, label: impl Display) -> Self {
         self.marks.push((row.to_string(), column, label.to_string()));
         self
     }
 
     /// Points to a cell that the culprit should agree with.
-    pub(crate) fn compare(mut self, row: impl Display, column: u8, label: impl Display) -> Self {
+    pub fn compare(mut self, row: impl Display, column: u8, label: impl Display) -> Self {
         self.evidence.push((row.to_string(), column, label.to_string()));
         self
     }
@@ -249,13 +249,13 @@ pub(crate) fn label_at<'a>(marks: &'a [(String, u8, String)], row: &str, column:
 }
 
 /// The last step of a path: the state before it, its action and the state after it.
-pub(crate) fn last_step<S, A>(walk: &[(S, Option<A>)]) -> Option<(&S, &A, &S)> {
+pub fn last_step<S, A>(walk: &[(S, Option<A>)]) -> Option<(&S, &A, &S)> {
     let [.., (before, Some(action)), (after, _)] = walk else { return None };
     Some((before, action, after))
 }
 
 /// Says when `holds` last became true: "at step 3", or "before step 1".
-pub(crate) fn when<S, A>(walk: &[(S, A)], holds: impl Fn(&S) -> bool) -> String {
+pub fn when<S, A>(walk: &[(S, A)], holds: impl Fn(&S) -> bool) -> String {
     let step = walk.windows(2).rposition(|pair| !holds(&pair[0].0) && holds(&pair[1].0));
     step.map_or_else(|| "before step 1".to_owned(), |index| format!("at step {}", index + 1))
 }

@@ -53,7 +53,7 @@ impl Script {
     }
 
     /// The actions, each at the actor of `protocol` that has the same role.
-    pub(crate) fn actions<P: Protocol>(&self, protocol: &P) -> Cow<'_, [ActionOf<P>]> {
+    pub fn actions<P: Protocol>(&self, protocol: &P) -> Cow<'_, [ActionOf<P>]> {
         let own = self.actions.downcast_ref::<Vec<ActionOf<P>>>().map(Cow::from);
         let mut actions = own.expect("the script comes from this protocol");
         let roles = roles(protocol);

@@ -1,6 +1,6 @@
 //! A breadth-first search that shows every whole state and step to a visitor.
 //!
-//! It is for tests and tools that need to see them. The checker uses the faster [`survey`](crate::engine::survey).
+//! It is for tests and tools that need to see them. The checker uses the faster [`survey`](crate::survey).
 
 use std::collections::HashSet;
 use std::hash::BuildHasherDefault;
@@ -8,12 +8,12 @@ use std::hash::BuildHasherDefault;
 use nohash_hasher::NoHashHasher;
 use stateright::Model;
 
-use crate::engine::limits::{Limits, Silent, StopReason};
-use crate::engine::path::Indices;
-use crate::engine::protocol::Protocol;
-use crate::engine::state_space::StateSpace;
-use crate::engine::survey::{Request, SearchResult};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::limits::{Limits, Silent, StopReason};
+use crate::path::Indices;
+use crate::protocol::Protocol;
+use crate::state_space::StateSpace;
+use crate::survey::{Request, SearchResult};
+use crate::world::{ActionOf, World, WorldState};
 
 /// Identifies a state by its position in the order of discovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -150,7 +150,7 @@ pub struct Labels {
     pub cut: Option<StopReason>,
 }
 
-pub(crate) fn labels_in(space: StateSpace, count: usize, bound: usize, limits: &Limits) -> Labels {
+pub fn labels_in(space: StateSpace, count: usize, bound: usize, limits: &Limits) -> Labels {
     let enough = |survey: &SearchResult| survey.progress.unique >= bound as u64;
     let survey =
         space.survey(&Request { properties: 0, label_states: bound, enough: &enough, ..Request::new(limits, &Silent) });

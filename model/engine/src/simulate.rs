@@ -3,9 +3,9 @@
 
 use stateright::Model;
 
-use crate::engine::path::Indices;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::World;
+use crate::path::Indices;
+use crate::protocol::Protocol;
+use crate::world::World;
 
 /// The `SplitMix64` random number generator.
 ///

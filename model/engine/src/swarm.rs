@@ -31,12 +31,12 @@ pub struct Sample {
     pub applied: u64,
     /// The shortest violation that the walks found, by the property's index.
     pub violations: BTreeMap<usize, Indices>,
-    pub(crate) paths: Vec<Indices>,
+    pub paths: Vec<Indices>,
 }
 
 /// How a walk chooses its next action.
 #[derive(Clone, Copy)]
-pub(crate) enum Choice {
+pub enum Choice {
     Uniform,
     Weighted,
 }

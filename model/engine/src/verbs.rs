@@ -28,13 +28,13 @@ pub struct Move {
     /// Another event that the step brings about, as fencing the leader brings about an election.
     pub effect: Option<Box<Move>>,
     /// For such an election, the brokers that win it with another order of the replicas, one bit each.
-    pub(crate) rivals: u8,
-    pub(crate) deviation: Option<Deviation>,
+    pub rivals: u8,
+    pub deviation: Option<Deviation>,
 }
 
 /// How a step changes the difference between the model and old releases. The model's state does not show that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Deviation {
+pub enum Deviation {
     /// Old releases did something else in this step.
     Begins(Since),
     /// After this step, that no longer matters for any obstacle.
@@ -42,7 +42,7 @@ pub(crate) enum Deviation {
 }
 
 impl Move {
-    pub(crate) fn event(at: &'static str, verb: &'static str, arguments: &[&'static str]) -> Self {
+    pub fn event(at: &'static str, verb: &'static str, arguments: &[&'static str]) -> Self {
         let arguments = SmallVec::from(arguments);
         let (is_routine, is_blocked, idle, effect, rivals, deviation) = Default::default();
         Self { verb, arguments, at, from: "", is_routine, is_blocked, idle, effect, rivals, deviation }
@@ -54,51 +54,51 @@ impl Move {
         named(&BROKERS, &[broker]).is_some_and(|id| self.rivals >> id & 1 == 1)
     }
 
-    pub(crate) fn delivery(from: &'static str, to: &'static str, message: &'static str) -> Self {
+    pub fn delivery(from: &'static str, to: &'static str, message: &'static str) -> Self {
         Self { from, ..Self::event(to, "deliver", &[from, to, message]).routine() }
     }
 
-    pub(crate) fn routine(self) -> Self {
+    pub fn routine(self) -> Self {
         self.routine_if(true)
     }
 
-    pub(crate) fn routine_if(self, is_routine: bool) -> Self {
+    pub fn routine_if(self, is_routine: bool) -> Self {
         Self { is_routine, ..self }
     }
 }
 
 /// An offset or an epoch as an argument. A negative one is `none`.
-pub(crate) fn numeral(number: impl TryInto<usize>) -> &'static str {
+pub fn numeral(number: impl TryInto<usize>) -> &'static str {
     const WORDS: [&str; 17] =
         ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16"];
     number.try_into().map_or("none", |number| WORDS[number])
 }
 
 /// The names of the brokers, by their ids.
-pub(crate) const BROKERS: [&str; 4] = ["A", "B", "C", "D"];
+pub const BROKERS: [&str; 4] = ["A", "B", "C", "D"];
 
 /// The position among `names` of the first argument that is one of them.
-pub(crate) fn named(names: &[&str], arguments: &[&str]) -> Option<u8> {
+pub fn named(names: &[&str], arguments: &[&str]) -> Option<u8> {
     arguments.iter().find_map(|word| (0..).zip(names).find_map(|(id, name)| (name == word).then_some(id)))
 }
 
 /// How a model speaks in stories.
 pub struct Verbs<P: Protocol> {
     /// It must also name the steps that only [`Self::unlimited`] has.
-    pub(crate) name: fn(&World<P>, &WorldState<P>, &ActionOf<P>) -> Move,
+    pub name: fn(&World<P>, &WorldState<P>, &ActionOf<P>) -> Move,
     /// Why no step with this verb and these arguments is enabled, if the state shows that.
-    pub(crate) obstacle: fn(&P, &WorldState<P>, &str, &[&str]) -> Option<Obstacle>,
+    pub obstacle: fn(&P, &WorldState<P>, &str, &[&str]) -> Option<Obstacle>,
     /// True after a fault that makes Kafka's client retry a request, if the model's client does not.
-    pub(crate) may_retry: fn(&WorldState<P>) -> bool,
+    pub may_retry: fn(&WorldState<P>) -> bool,
     /// The model without the budgets that routine steps use up. Its steps are listed, and never taken.
-    pub(crate) unlimited: fn(&P) -> P,
+    pub unlimited: fn(&P) -> P,
     /// Names the limit that blocks a step.
-    pub(crate) limit: fn(&P, &WorldState<P>, &Move) -> String,
+    pub limit: fn(&P, &WorldState<P>, &Move) -> String,
 }
 
 impl<P: Protocol> Verbs<P> {
     /// A step counts as forbidden only if the state shows the protocol's reason.
-    pub(crate) fn why_not(&self, protocol: &P, state: &WorldState<P>, verb: &str, arguments: &[&str]) -> Obstacle {
+    pub fn why_not(&self, protocol: &P, state: &WorldState<P>, verb: &str, arguments: &[&str]) -> Obstacle {
         let own = || (self.obstacle)(protocol, state, verb, arguments);
         let obstacle = match (verb, arguments) {
             // Kafka sends these again and again, whereas the models send one only if it can change something.
@@ -164,31 +164,31 @@ pub struct Obstacle {
 }
 
 impl Obstacle {
-    pub(crate) fn new(by: By, reason: &str) -> Self {
+    pub fn new(by: By, reason: &str) -> Self {
         Self { by, reason: reason.to_owned(), since: None, depends_on_deviation: false }
     }
 
-    pub(crate) fn only(by: By, reason: &str) -> Option<Self> {
+    pub fn only(by: By, reason: &str) -> Option<Self> {
         Self::first(&[(true, by, reason)])
     }
 
     /// The first reason whose condition is true.
-    pub(crate) fn first(reasons: &[(bool, By, &str)]) -> Option<Self> {
+    pub fn first(reasons: &[(bool, By, &str)]) -> Option<Self> {
         reasons.iter().find(|(applies, ..)| *applies).map(|&(_, by, reason)| Self::new(by, reason))
     }
 
     /// Makes `node` the subject of the reason.
-    pub(crate) fn of(self, node: &str) -> Self {
+    pub fn of(self, node: &str) -> Self {
         Self { reason: format!("{node} {}", self.reason), ..self }
     }
 
     /// Makes it a limit of the model in the releases before `release`. `before` says what those did.
-    pub(crate) fn since(self, release: &'static str, before: &'static str) -> Self {
+    pub fn since(self, release: &'static str, before: &'static str) -> Self {
         Self { since: Some(Since { release, before }), ..self }
     }
 
     /// Makes it a limit of the model while a [`Deviation`] lasts in some run.
-    pub(crate) fn unless_deviated(self) -> Self {
+    pub fn unless_deviated(self) -> Self {
         Self { depends_on_deviation: true, ..self }
     }
 

@@ -1,7 +1,7 @@
 //! Checks a configuration by seeded random walks, if it has too many states to search. The result covers only the
 //! states that the walks visit.
 //!
-//! A walk makes the same choices as the [random path](crate::engine::simulate) with the same seed and number. Every
+//! A walk makes the same choices as the [random path](crate::simulate) with the same seed and number. Every
 //! property is checked in each of its states. The walks are deterministic, so the matrix stores their counts too. A
 //! reported violation is the shortest that the walks found, and a shorter one may exist.
 
@@ -14,13 +14,13 @@ use std::time::Instant;
 use nohash_hasher::NoHashHasher;
 use stateright::Model;
 
-use crate::engine::flags::ones;
-use crate::engine::limits::{Limits, Observer, Progress, StopReason};
-use crate::engine::path::Indices;
-use crate::engine::protocol::{Claim, Protocol, Walks};
-use crate::engine::runs::{Cost, Counted, Shortest};
-use crate::engine::simulate::Random;
-use crate::engine::world::{World, WorldState};
+use crate::flags::ones;
+use crate::limits::{Limits, Observer, Progress, StopReason};
+use crate::path::Indices;
+use crate::protocol::{Claim, Protocol, Walks};
+use crate::runs::{Cost, Counted, Shortest};
+use crate::simulate::Random;
+use crate::world::{World, WorldState};
 
 /// Steps between two checks of the clock and the memory.
 const WATCH_STEPS: u64 = 1024;

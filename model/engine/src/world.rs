@@ -27,10 +27,10 @@ use smallvec::SmallVec;
 use stateright::actor::{Actor, Command, Id, Out};
 use stateright::{Model, Path, Property};
 
-use crate::engine::condition::observation;
-use crate::engine::copying::copied;
-use crate::engine::copying::overwrite;
-use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::condition::observation;
+use crate::copying::copied;
+use crate::copying::overwrite;
+use crate::protocol::{Claim, Protocol, Walk};
 
 /// Fingerprints states within one process. Its seeds are fixed, so that a run can be repeated.
 pub(super) const STATE_HASHER: ahash::RandomState =
@@ -38,12 +38,12 @@ pub(super) const STATE_HASHER: ahash::RandomState =
 
 /// Stateright's id for the actor with this index.
 #[inline]
-pub(crate) fn to(index: u8) -> Id {
+pub fn to(index: u8) -> Id {
     Id::from(usize::from(index))
 }
 
 #[inline]
-pub(crate) fn index_of(id: Id) -> u8 {
+pub fn index_of(id: Id) -> u8 {
     u8::try_from(usize::from(id)).expect("an actor's index fits a byte")
 }
 
@@ -218,7 +218,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Like [`Model::next_state`], for a step that a property only supposes. Its events are not recorded.
-    pub(crate) fn peek(&self, state: &WorldState<P>, action: ActionOf<P>) -> Option<WorldState<P>> {
+    pub fn peek(&self, state: &WorldState<P>, action: ActionOf<P>) -> Option<WorldState<P>> {
         self.step(state, action, false)
     }
 
@@ -320,7 +320,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> WorldState<P> {
-    pub(crate) fn send(&mut self, envelope: Envelope<P::Msg>) {
+    pub fn send(&mut self, envelope: Envelope<P::Msg>) {
         insert(&mut self.network, envelope);
     }
 

@@ -2,12 +2,39 @@
 //! `LeaderEpochFileCache`).
 //!
 //! An epoch starts at its first record. On a leader, it starts at the log end offset at the time of the election, so an
-//! epoch can be *empty*.
+//! epoch can be *empty*. The brokers of the models `replication` and `consumer` both have this cache.
 
+#![allow(missing_docs, reason = "the code that marks a case describes it")]
+
+use enumset::EnumSetType;
+use fencepost_engine::parts::label_set::LabelSet;
 use serde::{Deserialize, Serialize};
 
-use super::labels::{Label, Labels};
-use super::log::{Epoch, MAX_EPOCHS, Offset, UNDEFINED};
+/// A log offset, or [`UNDEFINED`].
+pub type Offset = i8;
+/// A leader epoch or a partition epoch, or [`UNDEFINED`].
+pub type Epoch = i8;
+/// Kafka's value for an unknown offset or epoch.
+pub const UNDEFINED: i8 = -1;
+/// The maximum log end offset.
+pub const MAX_OFFSETS: usize = 8;
+/// The maximum number of leader epochs on a path. Epochs start at 0.
+pub const MAX_EPOCHS: usize = 7;
+
+/// The cases of the cache's two decision tables, which a model can count among its labels.
+#[derive(Debug, EnumSetType)]
+pub enum Case {
+    AssignFirst,
+    AssignKnown,
+    AssignNext,
+    AssignOverEmpty,
+    AssignConflict,
+    EndLatest,
+    EndFuture,
+    EndOlder,
+    EndExact,
+    EndFloor,
+}
 
 /// The result of an epoch lookup: the largest cached epoch at or below the requested one, and its end offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -29,6 +56,7 @@ impl EpochEnd {
 pub struct Epochs([Offset; MAX_EPOCHS]);
 
 impl Default for Epochs {
+    #[inline]
     fn default() -> Self {
         Self([UNDEFINED; MAX_EPOCHS])
     }
@@ -36,6 +64,7 @@ impl Default for Epochs {
 
 impl Epochs {
     /// Returns each cached epoch with its start offset, in ascending order.
+    #[inline]
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> + '_ {
         self.0
             .iter()
@@ -44,6 +73,7 @@ impl Epochs {
             .map(|(epoch, start)| (Epoch::try_from(epoch).unwrap_or(UNDEFINED), *start))
     }
 
+    #[inline]
     fn set(&mut self, epoch: Epoch, start: Offset) {
         if let Some(place) = usize::try_from(epoch).ok().and_then(|epoch| self.0.get_mut(epoch)) {
             *place = start;
@@ -52,36 +82,40 @@ impl Epochs {
 
     /// Returns the largest cached epoch, even if it has no records. Returns [`UNDEFINED`] if the cache is empty.
     #[must_use]
+    #[inline]
     pub fn latest(&self) -> Epoch {
         self.iter().next_back().map_or(UNDEFINED, |(epoch, _)| epoch)
     }
 
     /// Returns the number of cached epochs.
     #[must_use]
+    #[inline]
     pub fn len(&self) -> usize {
         self.iter().count()
     }
 
     /// Returns true if no epoch is cached.
     #[must_use]
+    #[inline]
     pub fn is_empty(&self) -> bool {
         self.latest() == UNDEFINED
     }
 
     /// Records that `epoch` starts at `start`, and removes conflicting entries (`LeaderEpochFileCache#assign`).
-    pub fn assign(&mut self, epoch: Epoch, start: Offset, labels: &mut Labels) {
+    #[inline]
+    pub fn assign(&mut self, epoch: Epoch, start: Offset, labels: &mut LabelSet<impl EnumSetType + From<Case>>) {
         if epoch < 0 || start < 0 {
             return;
         }
         match self.iter().next_back() {
-            None => labels.mark(Label::AssignFirst),
+            None => labels.mark(Case::AssignFirst.into()),
             Some((latest, from)) if latest == epoch && start >= from => {
-                labels.mark(Label::AssignKnown);
+                labels.mark(Case::AssignKnown.into());
                 return;
             }
-            Some((latest, from)) if epoch > latest && start > from => labels.mark(Label::AssignNext),
-            Some((latest, from)) if epoch > latest && start == from => labels.mark(Label::AssignOverEmpty),
-            Some(_) => labels.mark(Label::AssignConflict),
+            Some((latest, from)) if epoch > latest && start > from => labels.mark(Case::AssignNext.into()),
+            Some((latest, from)) if epoch > latest && start == from => labels.mark(Case::AssignOverEmpty.into()),
+            Some(_) => labels.mark(Case::AssignConflict.into()),
         }
         // Epochs and start offsets must both increase. The entries that would break this form a suffix of the cache.
         for (known, from) in (0..).zip(&mut self.0) {
@@ -93,7 +127,8 @@ impl Epochs {
     }
 
     /// Records that `epoch` starts at `start` as KIP-101 did: an entry that conflicts with the latest one is ignored.
-    pub(crate) fn assign_rising(&mut self, epoch: Epoch, start: Offset) {
+    #[inline]
+    pub fn assign_rising(&mut self, epoch: Epoch, start: Offset) {
         let rises = self.iter().next_back().is_none_or(|(latest, from)| epoch > latest && start >= from);
         if epoch >= 0 && rises {
             self.set(epoch, start);
@@ -101,6 +136,7 @@ impl Epochs {
     }
 
     /// Removes the epochs that start at or after `end` (`LeaderEpochFileCache#truncateFromEnd`).
+    #[inline]
     pub fn truncate_from_end(&mut self, end: Offset) {
         for start in &mut self.0 {
             if *start >= end {
@@ -110,17 +146,20 @@ impl Epochs {
     }
 
     /// Removes the entry for `epoch`, if there is one.
+    #[inline]
     pub fn remove(&mut self, epoch: Epoch) {
         self.set(epoch, UNDEFINED);
     }
 
     /// Returns the smallest cached epoch, or [`UNDEFINED`] if the cache is empty.
     #[must_use]
+    #[inline]
     pub fn oldest(&self) -> Epoch {
         self.iter().next().map_or(UNDEFINED, |(epoch, _)| epoch)
     }
 
     /// Removes all entries.
+    #[inline]
     pub fn clear(&mut self) {
         *self = Self::default();
     }
@@ -135,13 +174,14 @@ impl Epochs {
     /// result   (e0, 0)  (e1, 2)  (e1, 2)  (e3, 5)  undefined
     /// ```
     #[must_use]
-    pub fn end_of(&self, epoch: Epoch, end: Offset, labels: &mut Labels) -> EpochEnd {
+    #[inline]
+    pub fn end_of(&self, epoch: Epoch, end: Offset, labels: &mut LabelSet<impl EnumSetType + From<Case>>) -> EpochEnd {
         if epoch == UNDEFINED {
             return EpochEnd::UNDEFINED;
         }
         // The latest epoch has no successor, so it extends to the end of the log.
         if epoch == self.latest() {
-            labels.mark(Label::EndLatest);
+            labels.mark(Case::EndLatest.into());
             return EpochEnd { epoch, end };
         }
         let floor = self.iter().rev().find(|(known, _)| *known <= epoch);
@@ -149,17 +189,18 @@ impl Epochs {
         match (floor, higher) {
             (_, None) => {
                 // The epoch is newer than this log. Returning the log end would claim that the log covers that epoch.
-                labels.mark(Label::EndFuture);
+                labels.mark(Case::EndFuture.into());
                 EpochEnd::UNDEFINED
             }
             (None, Some((_, start))) => {
                 // The epoch is older than every entry, so it ended no later than the start of the first one.
-                labels.mark(Label::EndOlder);
+                labels.mark(Case::EndOlder.into());
                 EpochEnd { epoch, end: start }
             }
             (Some((floor, _)), Some((_, start))) => {
                 // An epoch ends where the next one starts. Returning `floor` shows if the requested epoch is missing.
-                labels.mark(if floor == epoch { Label::EndExact } else { Label::EndFloor });
+                let case = if floor == epoch { Case::EndExact } else { Case::EndFloor };
+                labels.mark(case.into());
                 EpochEnd { epoch: floor, end: start }
             }
         }
@@ -167,6 +208,7 @@ impl Epochs {
 
     /// Looks up the end of `epoch` as KIP-101 did. The result has no epoch, and is undefined outside the cached range.
     #[must_use]
+    #[inline]
     pub fn end_of_kip101(&self, epoch: Epoch, end: Offset) -> EpochEnd {
         let first = self.iter().next().map_or(UNDEFINED, |(first, _)| first);
         let end = match self.iter().find(|(known, _)| *known > epoch) {
@@ -180,6 +222,7 @@ impl Epochs {
 
     /// Returns the start offsets as bytes, for hashing.
     #[must_use]
+    #[inline]
     pub fn image(&self) -> [u8; MAX_EPOCHS] {
         self.0.map(i8::cast_unsigned)
     }

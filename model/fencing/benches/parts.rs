@@ -2,16 +2,16 @@
 //! properties.
 //!
 //! The inputs are the first few thousand states of a configuration in breadth-first order, so they are typical of a
-//! real check. Run it with `cargo bench -p fencepost-core --bench parts`.
+//! real check. Run it with `cargo bench -p fencepost-fencing --features criterion --bench parts`.
 
 use std::hint::black_box;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::search::{Number, Visit, search};
-use fencepost_core::engine::world::{World, WorldState};
-use fencepost_core::protocols::fencing::Fencing;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::search::{Number, Visit, search};
+use fencepost_engine::world::{World, WorldState};
+use fencepost_fencing::Fencing;
 use stateright::Model;
 
 const STATES: usize = 4_000;

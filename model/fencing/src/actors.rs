@@ -18,7 +18,7 @@ use super::mutant::Mutant;
 use super::partitions::Topics;
 use super::producer::Producer;
 use super::{Setting, monitor, next};
-use crate::engine::world::{index_of, to};
+use fencepost_engine::world::{index_of, to};
 
 /// The maximum number of consumers in a configuration.
 pub const MAX_CONSUMERS: usize = 3;
@@ -141,7 +141,7 @@ impl Broker {
             }
         };
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&original, &input, &mut effect, self);
+        fencepost_unit_tests::corruption::apply(&original, &input, &mut effect, self);
         monitor::observe_broker(setting, &before, input, &effect, self);
         effect
     }

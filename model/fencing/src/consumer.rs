@@ -129,7 +129,7 @@ impl Consumer {
             Input::Timer(timer) => sent = next::consumer_starts(self, setting, consumer, timer),
         }
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&before, &input, &mut sent, self);
+        fencepost_unit_tests::corruption::apply(&before, &input, &mut sent, self);
         monitor::observe_consumer(setting, &before, &mut sent, self);
         sent
     }

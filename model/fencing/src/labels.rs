@@ -6,7 +6,7 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
 
-use crate::protocols::shared::label_set::LabelSet;
+use fencepost_engine::parts::label_set::LabelSet;
 
 /// A branch of a decision, or a change of state. Its text starts with the section of `docs/protocols/fencing.md` that
 /// has the rule.

@@ -51,6 +51,8 @@
 //! A result says nothing about larger bounds, fairness or the bytes of records. Two *clients* may believe that they own the same
 //! partition: the protocol allows that.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 #![allow(
     clippy::trivially_copy_pass_by_ref,
     reason = "states and messages grow and shrink with the model; a signature should not change with their size"
@@ -71,7 +73,6 @@ pub mod labels;
 pub mod message;
 pub(crate) mod monitor;
 pub mod next;
-pub mod partitions;
 mod planted;
 pub mod producer;
 pub mod properties;
@@ -79,15 +80,20 @@ pub mod reconciliation;
 pub(crate) mod setting;
 pub mod words;
 
+#[doc(hidden)]
+pub mod harness;
+
 use std::sync::Arc;
+
+pub use fencepost_engine::parts::partitions;
 
 use self::actors::{Actor, Broker, COORDINATOR, Input, Role};
 use self::coordinator::Coordinator;
 use self::labels::Labels;
 use self::message::Msg;
 pub use self::setting::{Setting, bounds, mutant};
-use crate::engine::events::Events;
-use crate::engine::world::{Action, ActionOf, WorldState};
+use fencepost_engine::events::Events;
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 /// The fencing model for one configuration.
 #[derive(Clone, Debug)]

@@ -15,7 +15,7 @@ use super::labels::Labels;
 use super::message::{Msg, Timer};
 use super::partitions::{TOPIC_T, TOPIC_U};
 use super::producer::{Producer, Stage};
-use crate::protocols::shared::steps::steps;
+use fencepost_engine::parts::steps::steps;
 
 steps! {
     /// The steps that the assignor can start.

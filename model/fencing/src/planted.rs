@@ -7,7 +7,7 @@ use super::coordinator::Member;
 use super::labels::Labels;
 use super::mutant::Mutant;
 use super::partitions::Partitions;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// True if [`check_partition`] accepts the commit's epoch, unless a mutant changes that.
 #[inline]

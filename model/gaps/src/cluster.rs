@@ -8,10 +8,10 @@ use super::labels::Labels;
 use super::log::{Batch, Epoch, Key, Kind, Log, Offset, RecoveryPoint, TRANSACTIONAL};
 use super::monitor::{Before, GhostState};
 use super::setting::{Bounds, Budget, Setting};
-use crate::engine::copying::clone_by_field;
+use fencepost_engine::copying::clone_by_field;
+use fencepost_engine::parts::one_actor::push_if;
 #[cfg(test)]
-use crate::protocols::shared::corruption;
-use crate::protocols::shared::one_actor::push_if;
+use fencepost_unit_tests::corruption;
 
 pub type Broker = u8;
 

@@ -6,10 +6,10 @@
 
 use super::cluster::{Broker, Cluster, Replica};
 use super::fixes;
-use super::labels::{Label, Labels};
+use super::labels::{Label, Labels, note_copy, note_fetch, note_refusal};
 use super::log::{Batch, Epoch, Log, Offset};
 use super::setting::{Mutant, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 #[derive(Clone, Copy)]
 pub(crate) enum Response {
@@ -70,14 +70,14 @@ impl Cluster {
         assert!(follower != self.leader, "a leader does not fetch");
         let (log, replica) = (self.leader_log(), self.replica(follower));
         if let Some(refusal) = check(log, &replica.log, setting.bugs, labels) {
-            labels.note_refusal(refusal);
+            note_refusal(labels, refusal);
             return refusal;
         }
         let (batch, mut high_watermark, start) = (log.batch_from(replica.log.end), log.high_watermark, log.start);
         // The leader counts the follower at the base of the batch that it reads, and not at the fetch offset.
         let position = log.locate(replica.log.end);
         let joins = self.can_join(setting, replica, position);
-        labels.note_fetch(log, &replica.log, position, joins);
+        note_fetch(labels, log, &replica.log, position, joins);
         let replica = self.replica_mut(follower);
         replica.in_isr |= joins;
         if replica.in_isr {
@@ -192,7 +192,7 @@ fn copy(log: &mut Log, setting: &Setting, batch: Option<Batch>, labels: &mut Lab
         *log = Log::at(batch.base);
         labels.mark(Label::RestartsAtBatch);
     }
-    labels.note_copy(log, batch);
+    note_copy(labels, log, batch);
     log.append(batch, setting.rules);
     true
 }

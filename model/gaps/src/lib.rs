@@ -12,6 +12,9 @@
 //! Read [`log`], [`fetch`] and [`cluster`] first, then [`monitor`] and [`violations`]. To see only Kafka's rules, skip the
 //! calls to [`fixes`] and [`labels`], and the guards that name a mutant.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
+
 pub mod cluster;
 pub(crate) mod fetch;
 mod fixes;
@@ -22,8 +25,54 @@ pub(crate) mod properties;
 pub mod setting;
 pub mod violations;
 
+#[doc(hidden)]
+pub mod harness;
+
+use std::borrow::Cow;
+
+use fencepost_engine::events::Events;
+use stateright::actor::{Actor, Id, Out};
+
+use self::cluster::Cluster;
+use self::cluster::Step;
 use self::setting::Setting;
-use super::shared::one_actor::OneActor;
 
 /// The model of a log with gaps for one configuration.
-pub type Gaps = OneActor<Setting>;
+#[derive(Clone, Debug)]
+pub struct Gaps {
+    pub variant: &'static str,
+    node: Node,
+    is_unconditional: bool,
+    events: Events<Self>,
+}
+
+impl Gaps {
+    fn new(variant: &'static str, setting: Setting) -> Self {
+        Self { variant, node: Node(setting), is_unconditional: false, events: Events::new() }
+    }
+
+    #[must_use]
+    pub fn setting(&self) -> &Setting {
+        &self.node.0
+    }
+}
+
+/// The only actor, which holds all brokers. Each step is one of its timers.
+#[derive(Clone, Debug)]
+pub struct Node(Setting);
+
+impl Actor for Node {
+    type Msg = ();
+    type Timer = Step;
+    type State = Cluster;
+    type Random = ();
+    type Storage = ();
+
+    fn on_start(&self, _: Id, _: &Option<()>, _: &mut Out<Self>) -> Cluster {
+        Cluster::new(&self.0)
+    }
+
+    fn on_timeout(&self, _: Id, cluster: &mut Cow<'_, Cluster>, step: &Step, _: &mut Out<Self>) {
+        cluster.to_mut().take(&self.0, *step);
+    }
+}

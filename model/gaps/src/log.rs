@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
 use super::fixes;
-use super::labels::{Label, Labels};
+use super::labels::{Label, Labels, note_cleaning, note_new_start, note_truncation};
 use super::setting::{Mutant, Rules, Setting};
-use crate::engine::copying::clone_by_field;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::copying::clone_by_field;
+use fencepost_engine::parts::bugs::Bugs;
 
 pub type Offset = u8;
 pub(super) type Epoch = u8;
@@ -240,7 +240,7 @@ impl Log {
         if offset >= self.end {
             return self.drop_empty_epoch(setting.bugs);
         }
-        labels.note_truncation(self, offset);
+        note_truncation(labels, self, offset);
         self.segments.retain(|segment| segment.base <= offset);
         // Below the first segment nothing can stay, so the log starts over.
         if self.segments.is_empty() {
@@ -274,7 +274,7 @@ impl Log {
         self.start = offset;
         self.recovery.in_memory = self.recovery.in_memory.max(offset);
         let has_dropped_epochs = self.truncate_epochs_from_start();
-        labels.note_new_start(self, has_dropped_epochs);
+        note_new_start(labels, self, has_dropped_epochs);
     }
 
     /// Moves the epoch of the log start offset up to it. Returns true if earlier epochs were dropped.
@@ -307,7 +307,7 @@ impl Log {
             }
             let cleaned = old.without_obsolete_records(*batch, bound);
             let stays = old.keeps_batch(cleaned) || fixes::keeps_epoch_start(rules, &old, cleaned);
-            labels.note_cleaning(&old, (*batch, cleaned), stays);
+            note_cleaning(labels, &old, (*batch, cleaned), stays);
             *batch = cleaned;
             stays
         });

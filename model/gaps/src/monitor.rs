@@ -6,7 +6,7 @@ use smallvec::SmallVec;
 use super::cluster::{Broker, Cluster, Step};
 use super::log::{Batch, Kind, Offset, TRANSACTIONAL};
 use super::setting::Bounds;
-use crate::engine::copying::clone_by_field;
+use fencepost_engine::copying::clone_by_field;
 
 /// What clients have observed.
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

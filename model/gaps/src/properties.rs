@@ -7,8 +7,8 @@ use super::violations::{
     caught_up, different_value, exposed_record, hanging_transaction, lost_value, stuck_follower, uncommitted_record,
     undeleted_record, unrequested_deletion, watermark_outside_log,
 };
-use crate::engine::condition::Condition;
-use crate::engine::protocol::Claim;
+use fencepost_engine::condition::Condition;
+use fencepost_engine::protocol::Claim;
 
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("G1", "committed-value-kept"),

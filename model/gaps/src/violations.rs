@@ -110,7 +110,7 @@ mod tests {
     use super::super::properties::step_violations;
     use super::super::setting::{Bounds, Budget, Rules};
     use super::*;
-    use crate::protocols::shared::bugs::Bugs;
+    use fencepost_engine::parts::bugs::Bugs;
 
     #[test]
     fn a_log_start_rises_only_as_far_as_a_deletion_asked() {

@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::design::Fix;
 
 use super::config::QuestionError;
 use super::{UnknownName, release};
-use crate::engine::keys::{ANY_NAME, About, Key, text};
+use fencepost_engine::keys::{ANY_NAME, About, Key, text};
 
 /// `base` is the configuration's name, and `rules` are its other keys. Both serve only for an error.
 pub(super) fn apply_bounds(

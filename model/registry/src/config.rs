@@ -19,9 +19,9 @@ use super::rule_set::Naming;
 use super::tables::Tables;
 use super::typed::Typed;
 use super::{Entry, GENERAL, ModelInstance, Registry, STARTERS, UnknownName};
-use crate::engine::keys::About;
-use crate::engine::protocol::{Configuration, Tier, Walks};
-use crate::harness::shared::tunable::Tunable;
+use fencepost_engine::harness::tunable::Tunable;
+use fencepost_engine::keys::About;
+use fencepost_engine::protocol::{Configuration, Tier, Walks};
 
 /// A configuration's name with changes, as a user or an experiment asks for it.
 ///
@@ -162,7 +162,7 @@ impl Registry {
         if let Some(Walks { steps, .. }) = question.walks.filter(|walks| walks.steps > MAX_WALK_STEPS) {
             return Err(QuestionError::Invalid(format!("a walk has at most {MAX_WALK_STEPS} steps, not {steps}")));
         }
-        crate::engine::effort::spend(1, |prices| prices.question_ns);
+        fencepost_engine::effort::spend(1, |prices| prices.question_ns);
         let mut config = self.with_changes(question)?;
         if question.unconditional && !config.instance.conditions().is_empty() {
             let suffix = if question.has_starter_bounds() { "" } else { ":unconditional=true" };

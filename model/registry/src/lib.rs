@@ -1,7 +1,11 @@
 //! The registry of all protocols and configurations. It hides their types, so that the commands work with any protocol.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
+
 mod changes;
 pub mod config;
+pub mod findings;
 mod instance;
 pub mod names;
 mod origin;
@@ -24,10 +28,11 @@ use self::shipped::Shipped;
 pub use self::shorthand::variant_of_release;
 pub use self::traces::RenderError;
 use self::typed::Typed;
-use crate::engine::protocol::{Catalogue, Exported, Goal};
-use crate::engine::reads::Reads;
-use crate::engine::state_space::StateSpace;
-pub use crate::harness::{GENERAL, STARTERS};
+use fencepost_engine::compiled::Compiled;
+pub use fencepost_engine::harness::{GENERAL, STARTERS};
+use fencepost_engine::protocol::{Catalogue, Exported, Goal};
+use fencepost_engine::reads::Reads;
+use fencepost_engine::state_space::StateSpace;
 
 /// The model of every protocol that a user has registered. No built-in data has this name.
 pub const OWN_MODEL: &str = "(own)";
@@ -73,7 +78,7 @@ impl Registry {
     /// Returns a registry with all of fencepost's built-in protocols.
     #[must_use]
     pub fn shipped() -> Self {
-        shipped::SHIPPED.iter().fold(Self::default(), |registry, protocol| {
+        Shipped::all().iter().fold(Self::default(), |registry, protocol| {
             let mut registry = (protocol.register)(registry);
             registry.protocols.last_mut().expect("it was just added").shipped = Some(protocol);
             registry
@@ -83,13 +88,13 @@ impl Registry {
     /// Adds a protocol, which is searched without caching. It replaces any other protocol of the same name.
     #[must_use]
     pub fn with<P: Catalogue + Exported>(self) -> Self {
-        self.with_registration(&Registration::own(StateSpace::uncached::<P>))
+        self.with_registration(&Registration::<P>::own(const { &Compiled::new(StateSpace::uncached) }))
     }
 
     /// Adds a protocol whose handlers and properties can be cached; see [`StateSpace::cached`].
     #[must_use]
     pub fn with_cached<P: Catalogue + Exported + Reads>(self) -> Self {
-        self.with_registration(&Registration::own(StateSpace::cached::<P>))
+        self.with_registration(&Registration::<P>::own(const { &Compiled::new(StateSpace::cached) }))
     }
 
     fn with_registration<P: Catalogue>(mut self, registration: &Registration<P>) -> Self {

@@ -9,8 +9,8 @@ use super::config::QuestionError;
 use super::names::Name;
 use super::release::{self, Release};
 use super::tables::Tables;
-use crate::engine::keys::About;
-use crate::harness::shared::tunable::{Tunable, Variant};
+use fencepost_engine::harness::tunable::{Tunable, Variant};
+use fencepost_engine::keys::About;
 
 pub(super) struct Origin<P: Tunable> {
     pub(super) design: Design,

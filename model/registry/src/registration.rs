@@ -1,44 +1,30 @@
-//! How a protocol is registered: as a built-in model or a user's, and with which searches.
+//! How the registry runs a protocol.
+
+use fencepost_engine::compiled::Compiled;
+use fencepost_engine::protocol::{Catalogue, Exported};
 
 use super::OWN_MODEL;
 use super::traces::{ExporterOf, exporter};
-use crate::engine::limits::Limits;
-use crate::engine::plot::{Played, Plot};
-use crate::engine::protocol::{Catalogue, Exported, Protocol};
-use crate::engine::reads::Reads;
-use crate::engine::state_space::StateSpace;
-use crate::engine::survey;
 
 /// What the registry knows about a protocol beyond its traits.
 #[derive(Clone)]
-pub(super) struct Registration<P> {
+pub(super) struct Registration<P: Catalogue> {
     /// See [`ModelInstance::model`](super::ModelInstance::model).
     pub(super) model: &'static str,
-    /// Builds the representation of states that the protocol allows.
-    pub(super) space: fn(&P) -> StateSpace,
-    /// Searches for the runs that tell a story.
-    pub(super) play: Option<fn(&P, &Plot<'_>, &Limits) -> Played>,
+    pub(super) compiled: &'static Compiled<P>,
     /// See [`ModelInstance::own_exporter`](super::ModelInstance::own_exporter).
     pub(super) exporter: Option<ExporterOf>,
 }
 
-impl<P: Protocol> Registration<P> {
-    pub(super) const fn own(space: fn(&P) -> StateSpace) -> Self
+impl<P: Catalogue> Registration<P> {
+    pub(super) const fn own(compiled: &'static Compiled<P>) -> Self
     where
-        P: Catalogue + Exported,
+        P: Exported,
     {
-        Self { model: OWN_MODEL, space, play: None, exporter: Some(exporter::<P, P>) }
+        Self { model: OWN_MODEL, compiled, exporter: Some(exporter::<P, P>) }
     }
 
-    pub(super) const fn built_in(space: fn(&P) -> StateSpace) -> Self {
-        Self { model: P::NAME, space, play: None, exporter: None }
-    }
-
-    /// For a built-in model that has [`Protocol::VERBS`].
-    pub(super) const fn with_stories(space: fn(&P) -> StateSpace) -> Self
-    where
-        P: Reads,
-    {
-        Self { model: P::NAME, space, play: Some(survey::play), exporter: None }
+    pub(super) const fn built_in(compiled: &'static Compiled<P>) -> Self {
+        Self { model: P::NAME, compiled, exporter: None }
     }
 }

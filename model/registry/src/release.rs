@@ -11,8 +11,8 @@ use fencepost_fixtures::variants::history::{Bug, release_table};
 use super::GENERAL;
 use super::config::Question;
 use super::shipped::Shipped;
-use crate::engine::keys::{About, Key, text};
 use crate::findings::{Finding, terms};
+use fencepost_engine::keys::{About, Key, text};
 
 /// The fixes of the findings, and those of Kafka's history.
 #[must_use]

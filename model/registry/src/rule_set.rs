@@ -12,8 +12,8 @@ use super::names::Name;
 use super::origin::Origin;
 use super::release::{self, Assumptions, IdleFix};
 use super::tables::Tables;
-use crate::engine::keys::{About, Key, text};
-use crate::harness::shared::tunable::Tunable;
+use fencepost_engine::harness::tunable::Tunable;
+use fencepost_engine::keys::{About, Key, text};
 
 pub(super) struct RuleSet<P: Tunable> {
     pub(super) rules: P::Rules,

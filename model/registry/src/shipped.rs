@@ -5,17 +5,16 @@ use std::sync::LazyLock;
 use super::Registry;
 use super::config::{self, Question, QuestionError, ResolvedConfig};
 use super::registration::Registration;
-use crate::engine::state_space::StateSpace;
-use crate::harness::shared::tunable::{Tunable, Variant};
-use crate::protocols::classic::Classic;
-use crate::protocols::compaction::Compaction;
-use crate::protocols::consumer::Consumer;
-use crate::protocols::controller::Controller;
-use crate::protocols::fencing::Fencing;
-use crate::protocols::gaps::Gaps;
-use crate::protocols::replication::Replication;
-use crate::protocols::tiering::Tiering;
-use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
+use fencepost_classic::Classic;
+use fencepost_compaction::Compaction;
+use fencepost_consumer::Consumer;
+use fencepost_controller::Controller;
+use fencepost_engine::harness::tunable::{Tunable, Variant};
+use fencepost_fencing::Fencing;
+use fencepost_gaps::Gaps;
+use fencepost_replication::Replication;
+use fencepost_tiering::Tiering;
+use fencepost_tla::{self as tla, Tla, async_isr::AsyncIsr};
 
 /// A built-in protocol.
 pub struct Shipped {
@@ -29,7 +28,7 @@ pub struct Shipped {
 }
 
 macro_rules! shipped {
-    ($name:literal, $protocol:ty, $registration:expr) => {
+    ($name:literal, $protocol:ty, $compiled:expr) => {
         Shipped {
             name: $name,
             fixed: <$protocol>::FIXED,
@@ -38,33 +37,30 @@ macro_rules! shipped {
                 &VARIANTS
             },
             mutants: || <$protocol>::mutants().into_iter().skip(1).map(|(_, name, summary)| (name, summary)).collect(),
-            register: |registry| registry.with_registration::<$protocol>(&$registration),
-            configure: |question| config::build::<$protocol>(question, $registration),
+            register: |registry| registry.with_registration::<$protocol>(&Registration::built_in(&$compiled)),
+            configure: |question| config::build::<$protocol>(question, Registration::built_in(&$compiled)),
         }
     };
 }
 
-// This is a `const`, because a `static` would compile every protocol's searches into the unit tests too.
-pub(super) const SHIPPED: &[Shipped] = &[
-    shipped!("fencing", Fencing, Registration::with_stories(StateSpace::cached)),
-    shipped!("compaction", Compaction, Registration::with_stories(Compaction::state_space)),
-    shipped!("replication", Replication, Registration::with_stories(StateSpace::cached)),
-    shipped!("consumer", Consumer, Registration::with_stories(StateSpace::cached)),
-    shipped!("tla-parity", Tla<tla::variants::Replication>, Registration::built_in(StateSpace::single)),
-    shipped!("tla-parity-async-isr", Tla<AsyncIsr>, Registration::built_in(StateSpace::single)),
-    shipped!("classic", Classic, Registration::built_in(StateSpace::cached)),
-    shipped!("gaps", Gaps, Registration::built_in(StateSpace::replayed)),
-    shipped!("controller", Controller, Registration::built_in(StateSpace::reducible)),
-    shipped!("tiering", Tiering, Registration::built_in(StateSpace::replayed)),
+static SHIPPED: [Shipped; 10] = [
+    shipped!("fencing", Fencing, fencepost_fencing::harness::COMPILED),
+    shipped!("compaction", Compaction, fencepost_compaction::harness::COMPILED),
+    shipped!("replication", Replication, fencepost_replication::harness::COMPILED),
+    shipped!("consumer", Consumer, fencepost_consumer::harness::COMPILED),
+    shipped!("tla-parity", Tla<tla::variants::Replication>, tla::harness::REPLICATION),
+    shipped!("tla-parity-async-isr", Tla<AsyncIsr>, tla::harness::ASYNC_ISR),
+    shipped!("classic", Classic, fencepost_classic::harness::COMPILED),
+    shipped!("gaps", Gaps, fencepost_gaps::harness::COMPILED),
+    shipped!("controller", Controller, fencepost_controller::harness::COMPILED),
+    shipped!("tiering", Tiering, fencepost_tiering::harness::COMPILED),
 ];
 
-// Inlining `all` would compile every search again in the calling crate, which is not optimised.
 impl Shipped {
     /// In the order of the report.
-    #[inline(never)]
     #[must_use]
     pub fn all() -> &'static [Self] {
-        SHIPPED
+        &SHIPPED
     }
 
     /// `model` is the result of `ModelInstance::model`, or a name in a built-in data file.
@@ -77,9 +73,9 @@ impl Shipped {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::parity::compare_path;
-    use crate::engine::protocol::{Catalogue, Configuration};
-    use crate::engine::simulate::random_path;
+    use fencepost_engine::parity::compare_path;
+    use fencepost_engine::protocol::{Catalogue, Configuration};
+    use fencepost_engine::simulate::random_path;
 
     fn steps_alike<P: Catalogue>() {
         for Configuration { name, protocol, .. } in P::configurations() {

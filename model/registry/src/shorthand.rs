@@ -7,8 +7,8 @@ use super::names::Name;
 use super::release::{Release, closest};
 use super::shipped::Shipped;
 use super::{GENERAL, OWN_MODEL, Registry, UnknownName, matches};
-use crate::engine::protocol::Tier;
 use crate::findings::Finding;
+use fencepost_engine::protocol::Tier;
 
 /// The variant with this name, or the one that is closest to this release.
 #[must_use]

@@ -12,8 +12,8 @@ use serde_json::Value;
 use super::config::{Question, QuestionError};
 use super::origin::Origin;
 use super::rule_set::RuleSet;
-use crate::engine::protocol::Configuration;
-use crate::harness::shared::tunable::{Tunable, Variant};
+use fencepost_engine::harness::tunable::{Tunable, Variant};
+use fencepost_engine::protocol::Configuration;
 use fencepost_fixtures::variants::design::Family;
 use fencepost_fixtures::variants::history::Bug;
 

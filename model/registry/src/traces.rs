@@ -7,9 +7,9 @@ use fencepost_fixtures::{Document, KafkaError};
 
 use super::ModelInstance;
 use super::names::{Name, trace_id_prefix};
-use crate::engine::path::{Indices, PathError, States, walk};
-use crate::engine::protocol::{Aim, Catalogue, Exported, Goal};
-use crate::engine::world::World;
+use fencepost_engine::path::{Indices, PathError, States, walk};
+use fencepost_engine::protocol::{Aim, Catalogue, Exported, Goal};
+use fencepost_engine::world::World;
 
 /// The methods of [`Exported`] for one configuration.
 pub trait Exporter {

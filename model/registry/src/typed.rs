@@ -10,53 +10,58 @@ use timely::worker::Worker;
 use super::changes::{about, append_changes, apply_bounds, apply_rules};
 use super::config::{Question, QuestionError, ResolvedConfig};
 use super::instance::{ModelInstance, Property};
-use super::own_question::{self, Wanted};
 use super::registration::Registration;
 use super::traces::Exporter;
-use crate::drawing::diagram;
-use crate::engine::assertion::{FailedAssertion, within};
-use crate::engine::comparison::{Graph, graph_of};
-use crate::engine::condition::ConditionScope;
-use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
-use crate::engine::distributed::live::{Live, Stopped};
-use crate::engine::distributed::settle::{Explored, united};
-use crate::engine::effect::Pair;
-use crate::engine::erased::ErasedWorld;
-use crate::engine::events::Observed;
-use crate::engine::fair::{self, Runs, Stall};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::goals::{self, AimError, MissError, Sought};
-use crate::engine::limits::{Limits, Observer, StopReason};
-use crate::engine::path::{Indices, PathError, States, walk};
-use crate::engine::plot::{Played, Plot};
-use crate::engine::protocol::{Aim, Catalogue, Claim, Configuration, Protocol, Tier, Walks};
-use crate::engine::repeat::Repetition;
-use crate::engine::runs::{self, Counted, Order, Shortest};
-use crate::engine::script::{Script, Steering};
-use crate::engine::search::{self, Labels, Number, Visit};
-use crate::engine::simulate::{Random, random_path};
-use crate::engine::state_space::StateSpace;
-use crate::engine::survey::{Request, SearchResult};
-use crate::engine::swarm::{self, Choice, Sample};
-use crate::engine::timeline::Timeline;
-use crate::engine::verbs::{Move, Obstacle, Undone};
-use crate::engine::world::{World, WorldState};
-use crate::engine::{distributed, panic_search, walks};
+use fencepost_engine::assertion::{FailedAssertion, within};
+use fencepost_engine::comparison::Graph;
+use fencepost_engine::condition::ConditionScope;
+use fencepost_engine::distributed;
+use fencepost_engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
+use fencepost_engine::distributed::live::{Live, Stopped};
+use fencepost_engine::distributed::settle::{Explored, united};
+use fencepost_engine::drawing::diagram;
+use fencepost_engine::events::Observed;
+use fencepost_engine::fair::{self, Runs, Stall};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::goals::{self, AimError, MissError, Sought};
+use fencepost_engine::limits::{Limits, Observer, StopReason};
+use fencepost_engine::path::{Indices, PathError, States};
+use fencepost_engine::plot::{Played, Plot};
+use fencepost_engine::predicate::Wanted;
+use fencepost_engine::protocol::{Aim, Catalogue, Claim, Configuration, Protocol, Tier, Walks};
+use fencepost_engine::runs::{Counted, Order, Shortest};
+use fencepost_engine::script::{Script, Steering};
+use fencepost_engine::search::{self, Labels, Number, Visit};
+use fencepost_engine::simulate::Random;
+use fencepost_engine::state_space::StateSpace;
+use fencepost_engine::survey::{Request, SearchResult};
+use fencepost_engine::swarm::{Choice, Sample};
+use fencepost_engine::timeline::Timeline;
+use fencepost_engine::verbs::{Move, Obstacle, Undone};
+use fencepost_engine::world::{World, WorldState};
 
 /// The number of states that [`ModelInstance::identity`] hashes.
 const FIRST_STATES: usize = 300;
 
 /// A configuration with the registration of its protocol.
-pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) Registration<P>);
+pub(super) struct Typed<P: Catalogue>(pub(super) Configuration<P>, pub(super) Registration<P>);
 
-impl<P: Protocol> Typed<P> {
+impl<P: Catalogue> Typed<P> {
     fn world(&self) -> World<P> {
         World::new(self.0.protocol.clone())
     }
 
+    fn space(&self) -> StateSpace {
+        (self.1.compiled.space)(&self.0.protocol)
+    }
+
+    fn aligned(&self, world: &World<P>, script: &Script) -> States<P> {
+        (self.1.compiled.aligned)(world, &script.actions(&self.0.protocol))
+    }
+
     fn walked(&self, path: &Indices) -> Result<(World<P>, States<P>), PathError> {
         let world = self.world();
-        let states = walk(&world, path)?;
+        let states = (self.1.compiled.walk)(&world, path)?;
         Ok((world, states))
     }
 
@@ -102,8 +107,8 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
 
     fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted {
         match self.0.walks {
-            Some(taken) => walks::count(&self.0.protocol, taken, limits, observer),
-            None => runs::count(&self.0.protocol, order, threads, limits, observer),
+            Some(taken) => (self.1.compiled.count_on_walks)(&self.0.protocol, taken, limits, observer),
+            None => (self.1.compiled.count)(&self.0.protocol, order, threads, limits, observer),
         }
     }
 
@@ -112,7 +117,7 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn state_space(&self) -> Option<StateSpace> {
-        self.0.walks.is_none().then(|| (self.1.space)(&self.0.protocol).with_walker(&self.0.protocol))
+        self.0.walks.is_none().then(|| (self.1.compiled.with_walker)(self.space(), &self.0.protocol))
     }
 
     fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn ModelInstance> {
@@ -143,13 +148,13 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
         let claim = &self.0.protocol.properties()[property];
         match self.0.walks {
-            Some(taken) => walks::shortest(&self.0.protocol, taken, claim, limits, observer),
-            None => runs::shortest(&self.0.protocol, claim, limits, observer),
+            Some(taken) => (self.1.compiled.shortest_on_walks)(&self.0.protocol, taken, claim, limits, observer),
+            None => (self.1.compiled.shortest)(&self.0.protocol, claim, limits, observer),
         }
     }
 
     fn labels(&self, bound: usize, limits: &Limits) -> Labels {
-        let search = || search::labels_in((self.1.space)(&self.0.protocol), self.label_names().len(), bound, limits);
+        let search = || search::labels_in(self.space(), self.label_names().len(), bound, limits);
         // In a sampled configuration, this search takes steps that the walks never checked.
         self.0.protocol.events().map_or_else(search, |events| events.unrecorded(search))
     }
@@ -183,7 +188,7 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
-        goals::seek_in((self.1.space)(&self.0.protocol), &self.0.protocol, aims, limits)
+        goals::seek_in(self.space(), &self.0.protocol, aims, limits)
     }
 
     fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
@@ -203,7 +208,9 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
         let world = self.observing_world();
         let control = Arc::clone(&world.control);
-        let explored = distributed::explore(worker, &world, width, live, || control.ignored.get().cloned())?;
+        let explored = distributed::explore(worker, (self.1.compiled.expander)(world), width, live, || {
+            control.ignored.get().cloned()
+        })?;
         // Each process has recorded only the steps of its own workers.
         if let Some(events) = self.0.protocol.events() {
             events.add_bits(united(worker, events.bits(), live)?);
@@ -230,45 +237,55 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn stored_script(&self, path: &Indices) -> Result<Script, PathError> {
-        Script::of(&self.world(), path)
+        (self.1.compiled.script)(&self.world(), path)
     }
 
     fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError> {
         let (world, mut actions) = (self.world(), Vec::new());
-        world.actions(&walk(&world, path)?[path.steps()].0, &mut actions);
+        world.actions(&(self.1.compiled.walk)(&world, path)?[path.steps()].0, &mut actions);
         Ok(actions.iter().map(|action| world.format_action(action)).collect())
     }
 
     fn next_moves(&self, path: &Indices) -> Vec<Move> {
         let Some(verbs) = P::VERBS else { return Vec::new() };
         let (world, mut actions) = (self.world(), Vec::new());
-        let state = &walk(&world, path).expect("the path comes from this configuration")[path.steps()].0;
+        let state =
+            &(self.1.compiled.walk)(&world, path).expect("the path comes from this configuration")[path.steps()].0;
         world.actions(state, &mut actions);
         actions.iter().map(|action| (verbs.name)(&world, state, action)).filter(|step| !step.is_blocked).collect()
     }
 
     fn moves_on(&self, path: &Indices) -> Vec<Move> {
         let (Some(verbs), world) = (P::VERBS, self.world()) else { return Vec::new() };
-        let states = walk(&world, path).expect("the path comes from this configuration");
+        let states = (self.1.compiled.walk)(&world, path).expect("the path comes from this configuration");
         states.iter().filter_map(|(state, action)| Some((verbs.name)(&world, state, action.as_ref()?))).collect()
     }
 
     fn why_not(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
-        Some(P::VERBS?.why_not(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, verb, arguments))
+        Some(P::VERBS?.why_not(
+            &self.0.protocol,
+            &(self.1.compiled.walk)(&self.world(), path).ok()?[path.steps()].0,
+            verb,
+            arguments,
+        ))
     }
 
     fn limit_after(&self, path: &Indices) -> Option<String> {
-        let obstacle =
-            (P::VERBS?.obstacle)(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, "", &[]);
+        let obstacle = (P::VERBS?.obstacle)(
+            &self.0.protocol,
+            &(self.1.compiled.walk)(&self.world(), path).ok()?[path.steps()].0,
+            "",
+            &[],
+        );
         obstacle.map(|obstacle| obstacle.reason)
     }
 
     fn left_undone(&self, path: &Indices) -> Option<Undone> {
-        self.0.protocol.left_undone(&walk(&self.world(), path).ok()?[path.steps()].0.actors)
+        self.0.protocol.left_undone(&(self.1.compiled.walk)(&self.world(), path).ok()?[path.steps()].0.actors)
     }
 
     fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played> {
-        Some(self.1.play?(&self.0.protocol, plot, limits))
+        Some(self.1.compiled.play?(&self.0.protocol, plot, limits))
     }
 
     fn replayed(&self, script: &Script) -> Indices {
@@ -278,33 +295,35 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
             world.actions(&state, &mut enabled);
             enabled.iter().position(|other| Some(*other) == action)
         };
-        let states = Repetition::aligned(&world, &script.actions(&self.0.protocol));
+        let states = self.aligned(&world, script);
         Indices([0].into_iter().chain(states.into_iter().map_while(index)).collect())
     }
 
     fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest {
-        own_question::shortest_path(&self.world(), limits, wanted)
+        (self.1.compiled.shortest_wanted)(&self.world(), limits, wanted)
     }
 
     fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
-        within(&self.0.name, || script.follow(&self.world(), property))
+        within(&self.0.name, || (self.1.compiled.follow)(script, &self.world(), property))
     }
 
     fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices> {
-        within(&self.0.name, || script.steer(&self.world(), property, steering))
+        within(&self.0.name, || (self.1.compiled.steer)(script, &self.world(), property, steering))
     }
 
     fn shortened(&self, script: &Script, property: usize) -> Script {
-        within(&self.0.name, || script.shortened(&self.world(), property))
+        within(&self.0.name, || (self.1.compiled.shortened)(script, &self.world(), property))
     }
 
     fn repeated(&self, script: &Script) -> Timeline {
-        Timeline::new(&self.0.protocol, &Repetition::aligned(&self.world(), &script.actions(&self.0.protocol)))
+        Timeline::new(&self.0.protocol, &self.aligned(&self.world(), script))
     }
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
         let wanted = PropertyFlags { failed: u64::MAX, applied: unmet };
-        within(&self.0.name, || swarm::sample(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits))
+        within(&self.0.name, || {
+            (self.1.compiled.sample)(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits)
+        })
     }
 
     fn has_goals(&self) -> bool {
@@ -314,18 +333,18 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs {
         let (world, start) = (self.world(), (&Indices(vec![0]), Choice::Weighted));
         within(&self.0.name, || {
-            let walks = swarm::sample(&world, start, random, steps, PropertyFlags::default(), limits).paths;
-            fair::sample(&world, &walks, random)
+            let walks = (self.1.compiled.sample)(&world, start, random, steps, PropertyFlags::default(), limits).paths;
+            (self.1.compiled.fair_runs)(&world, &walks, random)
         })
     }
 
     fn stall(&self, path: &Indices) -> Option<Stall> {
         let world = self.world();
-        fair::describe(&world, &walk(&world, path).ok()?[path.steps()].0)
+        (self.1.compiled.stall)(&world, &(self.1.compiled.walk)(&world, path).ok()?[path.steps()].0)
     }
 
     fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion> {
-        panic_search::find(&self.world(), &self.0.name, limits)
+        (self.1.compiled.failed_assertion)(&self.world(), &self.0.name, limits)
     }
 
     fn observed(&self) -> Option<Observed> {
@@ -337,31 +356,31 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {
-        let states = walk(&self.world(), path).expect("the path comes from this configuration");
+        let states = (self.1.compiled.walk)(&self.world(), path).expect("the path comes from this configuration");
         let model = &self.0.protocol;
         let Some(events) = model.events() else { return Vec::new() };
         let ahead = if property == fair::PROPERTY {
-            fair::steps(&self.world(), &states[states.len() - 1].0)
+            (self.1.compiled.fair_steps)(&self.world(), &states[states.len() - 1].0)
         } else {
-            events.look_ahead(model, &states, model.properties()[property].id)
+            (self.1.compiled.look_ahead)(events, model, &states, model.properties()[property].id)
         };
         events.of_path(model, &states, ahead)
     }
 
     fn flags_after(&self, script: &Script) -> PropertyFlags {
         let world = self.world();
-        let states = Repetition::aligned(&world, &script.actions(&self.0.protocol));
+        let states = self.aligned(&world, script);
         PropertyFlags { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
     }
 
     fn serve(&self, address: SocketAddr) {
         let mut world = World { draw: diagram::svg, ..self.observing_world() };
         world.properties.truncate(self.0.protocol.properties().len());
-        ErasedWorld::new(world).serve(address);
+        (self.1.compiled.erased)(world).serve(address);
     }
 
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
-        random_path(&self.0.protocol, seed, number, depth)
+        (self.1.compiled.random_path)(&self.0.protocol, seed, number, depth)
     }
 
     fn protocol(&self) -> &dyn Any {
@@ -369,12 +388,12 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn graph(&self, most: usize) -> Option<Graph> {
-        graph_of(&self.0.protocol, most)
+        (self.1.compiled.graph)(&self.0.protocol, most)
     }
 
     fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason> {
         let other = other.protocol().downcast_ref().expect("both have the same model");
-        Pair::new(&self.0.protocol, other).differs(self.0.walks, limits)
+        (self.1.compiled.differs)(&self.0.protocol, other, self.0.walks, limits)
     }
 
     fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {

@@ -14,7 +14,7 @@ use super::log::MAX_BROKERS;
 use super::message::{Msg, Timer};
 use super::next::can_apply;
 use super::step::Input;
-use crate::engine::world::{index_of, to};
+use fencepost_engine::world::{index_of, to};
 
 /// The state of a single actor, as Stateright passes it to a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -13,7 +13,8 @@
 
 use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 
-use crate::protocols::shared::label_set::LabelSet;
+use fencepost_engine::parts::label_set::LabelSet;
+use fencepost_epoch_cache::Case;
 
 /// A case of a decision table, or a state change.
 ///
@@ -549,3 +550,21 @@ pub(crate) fn description(label: Label) -> &'static str {
 
 /// The labels that one step has reached.
 pub type Labels = LabelSet<Label>;
+
+impl From<Case> for Label {
+    #[inline]
+    fn from(case: Case) -> Self {
+        match case {
+            Case::AssignFirst => Self::AssignFirst,
+            Case::AssignKnown => Self::AssignKnown,
+            Case::AssignNext => Self::AssignNext,
+            Case::AssignOverEmpty => Self::AssignOverEmpty,
+            Case::AssignConflict => Self::AssignConflict,
+            Case::EndLatest => Self::EndLatest,
+            Case::EndFuture => Self::EndFuture,
+            Case::EndOlder => Self::EndOlder,
+            Case::EndExact => Self::EndExact,
+            Case::EndFloor => Self::EndFloor,
+        }
+    }
+}

@@ -64,6 +64,8 @@
 //!
 //! A result says nothing about larger bounds, real time or bytes. Three brokers with all faults are only sampled.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 #![allow(
     clippy::trivially_copy_pass_by_ref,
     reason = "states and messages grow and shrink with the model; a signature should not change with their size"
@@ -73,7 +75,6 @@
 pub mod actors;
 pub mod broker;
 pub mod controller;
-pub mod epochs;
 pub mod follower;
 pub mod future_replica;
 pub mod labels;
@@ -93,7 +94,12 @@ mod split_fetch;
 pub mod step;
 pub(crate) mod truncation;
 
+#[doc(hidden)]
+pub mod harness;
+
 use std::sync::Arc;
+
+pub use fencepost_epoch_cache as epochs;
 
 use self::actors::{Actor, Part};
 use self::broker::Effect;
@@ -103,9 +109,9 @@ use self::message::Msg;
 use self::properties::Observed;
 pub use self::setting::{Setting, bounds, mutant};
 use self::step::Input;
-use crate::engine::events::Events;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{ActionOf, WorldState};
+use fencepost_engine::events::Events;
+use fencepost_engine::protocol::Protocol;
+use fencepost_engine::world::{ActionOf, WorldState};
 
 /// The replication model for one configuration.
 #[derive(Clone, Debug)]
@@ -156,7 +162,7 @@ impl Replication {
     }
 
     /// Returns this configuration with metadata that travels in messages, as
-    /// [`actor_model`](crate::engine::actors::actor_model) requires. It has more states, because more is in flight.
+    /// [`actor_model`](fencepost_engine::actors::actor_model) requires. It has more states, because more is in flight.
     #[must_use]
     pub fn with_metadata_messages(&self) -> Self {
         let mut setting = self.setting;

@@ -5,23 +5,13 @@
 
 use std::fmt;
 
+pub use fencepost_epoch_cache::{Epoch, MAX_EPOCHS, MAX_OFFSETS, Offset, UNDEFINED};
 use serde::{Deserialize, Serialize};
-
-/// A log offset, or [`UNDEFINED`].
-pub type Offset = i8;
-/// A leader epoch or a partition epoch, or [`UNDEFINED`].
-pub type Epoch = i8;
-/// Kafka's value for an unknown offset or epoch.
-pub const UNDEFINED: i8 = -1;
 
 /// The maximum number of brokers in a configuration.
 pub const MAX_BROKERS: usize = 4;
 /// All possible broker ids.
 pub const BROKERS: [u8; MAX_BROKERS] = [0, 1, 2, 3];
-/// The maximum log end offset.
-pub const MAX_OFFSETS: usize = 8;
-/// The maximum number of leader epochs on a path. Epochs start at 0.
-pub const MAX_EPOCHS: usize = 7;
 
 /// A record in one byte: its leader epoch, a unique id, and a flag that joins it to the previous record's batch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use super::future_replica::Disk;
 use super::log::Offset;
 use super::message::{Damage, Election, Msg, Timer};
 use super::replica_state::{Parked, Phase, Role};
-use crate::protocols::shared::steps::steps;
+use fencepost_engine::parts::steps::steps;
 
 steps! {
     /// The steps that the controller can start.

@@ -6,9 +6,9 @@ use super::controller::{Controller, Ruling};
 use super::log::Offset;
 use super::message::{Msg, Timer};
 use super::{Done, Replication, Setting, monitor, next};
-use crate::engine::world::{Action, ActionOf};
+use fencepost_engine::world::{Action, ActionOf};
 #[cfg(test)]
-use crate::protocols::shared::corruption;
+use fencepost_unit_tests::corruption;
 
 /// The event that an actor handles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

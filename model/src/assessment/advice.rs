@@ -3,8 +3,8 @@
 
 use std::fmt::Write;
 
-use fencepost_core::findings::{Finding, Likelihood, Takes};
 use fencepost_fixtures::variants::{Harm, KafkaRelease};
+use fencepost_registry::findings::{Finding, Likelihood, Takes};
 use indexmap::IndexMap;
 
 use super::{Assessment, Entry};

@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use fencepost_core::findings::{Finding, Kind};
 use fencepost_fixtures::variants::Harm;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::findings::{Finding, Kind};
 
 use crate::bugs::{DemoResult, Known, Presence, in_words, lines, runs};
 use crate::render::bug::{same_cause, seen, tested};

@@ -1,6 +1,6 @@
 //! The report of `findings --json`. `docs/reference/reports.md` describes its keys.
 
-use fencepost_core::findings::Finding;
+use fencepost_registry::findings::Finding;
 use serde_json::{Value, json};
 
 use super::text::{by_feature, undecided};

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use fencepost_core::engine::program;
+use fencepost_engine::program;
 use fencepost_fixtures::variants::bug_names::resolve;
 use indexmap::IndexMap;
 

@@ -10,9 +10,9 @@ pub(crate) mod lookup;
 pub(crate) mod text;
 mod upgrade;
 
-use fencepost_core::findings::{Finding, terms};
 use fencepost_fixtures::variants::history::{Bug, release_table};
 use fencepost_fixtures::variants::{Harm, KafkaRelease};
+use fencepost_registry::findings::{Finding, terms};
 
 use crate::bugs::{DemoResult, Evidence, Known, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;

@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
-use fencepost_core::engine::program;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::release::closest;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::program;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::release::closest;
+use fencepost_registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
 
 use super::actions;

@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Change, release_table};
+use fencepost_registry::findings::Finding;
 
 use crate::bugs::{Known, lines, runs};
 use crate::settings::Mode;

@@ -13,12 +13,12 @@ mod laws;
 pub(crate) mod presence;
 mod search;
 
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::variant_of_release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::findings::Finding;
+use fencepost_registry::names::Name;
+use fencepost_registry::variant_of_release;
 
 pub(crate) use self::presence::{Evidence, Presence, Setup};
 pub(crate) use self::search::{Match, search};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::LazyLock;
 
-use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::findings::Finding;
 
 use crate::demos::{DemoResult, runs};
 

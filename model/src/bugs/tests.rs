@@ -1,10 +1,10 @@
 //! The catalogue agrees with the recorded runs, and the history with the models.
 
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::{GENERAL, Registry};
 
 use super::{Known, Presence, in_words, is_modelled, lines, search};
 use crate::demos::{DemoResult, runs};
@@ -149,7 +149,7 @@ fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
 /// One rule of the fencing model stands for many differences, so each comparison with it must cite its row.
 #[test]
 fn every_branch_on_a_release_cites_a_row_of_the_history() {
-    let (mut folders, mut branches) = (vec![std::path::PathBuf::from("core/src/protocols")], 0);
+    let (mut folders, mut branches) = (vec![std::path::PathBuf::from("fencing/src")], 0);
     while let Some(path) = folders.pop() {
         if path.is_dir() {
             folders.extend(path.read_dir().expect("a folder").map(|entry| entry.expect("an entry").path()));
@@ -158,8 +158,8 @@ fn every_branch_on_a_release_cites_a_row_of_the_history() {
         let source = std::fs::read_to_string(&path).expect("a source file");
         let all: Vec<_> = source.lines().collect();
         let is_branch = |line: &str| line.contains(".release >= Release::V") || line.contains(".release < Release::V");
-        let is_exporter = path.components().any(|part| part.as_os_str() == "export");
-        for (at, line) in all.iter().enumerate().filter(|(_, line)| is_branch(line) && !is_exporter) {
+        let is_harness = path.components().any(|part| part.as_os_str() == "harness");
+        for (at, line) in all.iter().enumerate().filter(|(_, line)| is_branch(line) && !is_harness) {
             let version = line.split("Release::V").nth(1).expect("a release")[..3].replace('_', ".");
             let previous = lines().into_iter().rfind(|line| *line < release(&version)).expect("an older line");
             let comment = all[at.saturating_sub(2)..=at].join("\n");

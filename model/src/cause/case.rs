@@ -3,18 +3,18 @@
 use std::cell::RefCell;
 use std::collections::HashMap;
 
-use fencepost_core::engine::fair;
-use fencepost_core::engine::keys::{ANY_NAME, text};
-use fencepost_core::engine::limits::{Limits, Silent, StopReason};
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::runs::Shortest;
-use fencepost_core::engine::script::Script;
-use fencepost_core::engine::state_space::StateSpace;
-use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
-use fencepost_core::findings::{Finding, terms};
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{GENERAL, ModelInstance, Registry};
+use fencepost_engine::fair;
+use fencepost_engine::keys::{ANY_NAME, text};
+use fencepost_engine::limits::{Limits, Silent, StopReason};
+use fencepost_engine::path::Indices;
+use fencepost_engine::runs::Shortest;
+use fencepost_engine::script::Script;
+use fencepost_engine::state_space::StateSpace;
+use fencepost_engine::survey::{Request, SearchResult, Strategy};
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::findings::{Finding, terms};
+use fencepost_registry::names::Name;
+use fencepost_registry::{GENERAL, ModelInstance, Registry};
 use serde_json::Value;
 
 use super::trigger::Steps;

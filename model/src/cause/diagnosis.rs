@@ -1,10 +1,10 @@
 //! The one function that names a violation's cause. `docs/internals/causes.md` has its decision table.
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::ModelInstance;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::path::Indices;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::ModelInstance;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::{FINDINGS, Finding};
 
 use super::limits::Limits;
 use super::repair::fixed_bugs;

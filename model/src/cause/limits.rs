@@ -2,11 +2,11 @@
 
 use std::sync::LazyLock;
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::config::ResolvedConfig;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::yaml;
+use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::findings::{FINDINGS, Finding};
 use indexmap::IndexMap;
 use serde::Deserialize;
 

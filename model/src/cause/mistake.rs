@@ -15,14 +15,14 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::flags::PropertyFlags;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::timeline::Timeline;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::shipped::Shipped;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::path::Indices;
+use fencepost_engine::timeline::Timeline;
 use fencepost_fixtures::variants::history::Bug;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::shipped::Shipped;
+use fencepost_registry::{ModelInstance, Registry};
 
 use super::{Case, Cause, Diagnoser, Diagnosis, Length, Limit, Repair, rejected_in, repaired};
 

@@ -29,10 +29,10 @@ mod tests;
 mod trigger;
 mod words;
 
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_registry::names::Name;
+use fencepost_registry::shipped::Shipped;
 
 pub(crate) use case::{Case, Diagnoser, StorySearch};
 pub(crate) use diagnosis::Diagnosis;

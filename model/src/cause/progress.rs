@@ -1,8 +1,8 @@
 //! Recognises a change that removes a violation only because the protocol no longer makes progress.
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::release::FIXED;
+use fencepost_engine::limits::Limits;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::release::FIXED;
 
 use super::limits;
 use super::{Case, Diagnoser, Repair, repaired};

@@ -2,10 +2,10 @@
 
 use std::sync::LazyLock;
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::config::ResolvedConfig;
-use fencepost_core::registry::names::Name;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::yaml;
+use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::names::Name;
 use indexmap::IndexMap;
 
 /// The rejected designs in a configuration, each with its rules' keys or `+MUTANT`, and its explanation.

@@ -2,13 +2,13 @@
 
 use std::fmt;
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::config::{Question, ResolvedConfig, key_and_value};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::{FIXED, closest};
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::design::{harm_of, is_part_of};
+use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
+use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_registry::names::Name;
+use fencepost_registry::release::{FIXED, closest};
+use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
 use serde::Deserialize;
 

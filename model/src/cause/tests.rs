@@ -1,11 +1,11 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
-use fencepost_core::engine::fair;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::fair;
+use fencepost_engine::simulate::Random;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::FINDINGS;
 
 use super::limits::Limits;
 use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};

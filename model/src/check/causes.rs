@@ -5,12 +5,12 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::fixes;
-use fencepost_core::registry::{Registry, UnknownName};
+use fencepost_engine::limits::StopReason;
 use fencepost_fixtures::variants::design::{Fix, is_part_of};
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::names::Name;
+use fencepost_registry::release::fixes;
+use fencepost_registry::{Registry, UnknownName};
 
 use crate::bugs::Known;
 use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Limit, Repair, repaired};

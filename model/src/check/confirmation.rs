@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::keys::About;
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::keys::About;
+use fencepost_engine::limits::Limits;
+use fencepost_registry::config::Question;
+use fencepost_registry::{ModelInstance, Registry};
 
 use super::effects::idle_rule;
 use super::judge::Remark;

@@ -1,8 +1,8 @@
 //! A violation in short: its steps, its harm, and the explanation that `show` and the pages give.
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::timeline::Frame;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::path::Indices;
+use fencepost_engine::timeline::Frame;
+use fencepost_registry::{ModelInstance, Registry};
 
 use crate::cause::{Diagnosis, ViolatingPath};
 use crate::route::mistake_in;

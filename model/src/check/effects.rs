@@ -1,9 +1,9 @@
 //! A question passes only if each fault that the user switched on has occurred, and each of the user's rules took effect.
 
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::protocol::Walks;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, ResolvedConfig};
 use indexmap::IndexSet;
 
 use super::judge::Remark;

@@ -1,7 +1,7 @@
 //! The findings that break a property in a release, although it holds within the bounds of one run.
 
-use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::findings::Finding;
 
 use super::outcome::Run;
 use crate::bugs::Presence;

@@ -1,9 +1,9 @@
 //! Warnings about bounds that have no effect without another bound. They need no search, so every command can give them.
 
-use fencepost_core::engine::events::Fault;
-use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::findings::terms;
-use fencepost_core::registry::config::ResolvedConfig;
+use fencepost_engine::events::Fault;
+use fencepost_engine::keys::{is_on, text};
+use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::findings::terms;
 
 /// A model, some of its keys, and what those need, in the syntax of [`terms`]. A key that enables a fault declares its
 /// needs itself.

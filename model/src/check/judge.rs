@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Instant;
 
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::runs::Shortest;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::limits::StopReason;
+use fencepost_engine::path::Indices;
+use fencepost_engine::runs::Shortest;
+use fencepost_registry::{ModelInstance, Registry};
 
 use super::Options;
 use super::outcome::{Run, run_of};

@@ -1,7 +1,7 @@
 //! The length of a property's shortest violation, for a text that shows a stored or a chosen path.
 
-use fencepost_core::engine::limits::Silent;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::limits::Silent;
+use fencepost_registry::{ModelInstance, Registry};
 
 use crate::cause::Diagnoser;
 use crate::matrix::Matrix;

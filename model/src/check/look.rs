@@ -2,9 +2,9 @@
 //!
 //! A time limit or Ctrl-C then leaves every question with its shallow violations, and a small question with its verdict.
 
-use fencepost_core::engine::flags::ones;
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::engine::runs::Shortest;
+use fencepost_engine::flags::ones;
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::runs::Shortest;
 
 use super::Options;
 use super::schedule::Results;

@@ -1,6 +1,6 @@
 //! Returns a finished search's memory to the system, so that it does not count against the next search.
 
-use fencepost_core::engine::limits::{Limits, resident_bytes};
+use fencepost_engine::limits::{Limits, resident_bytes};
 
 /// Left alone, the allocator keeps free pages for a while.
 pub(super) fn release(limits: &Limits) {

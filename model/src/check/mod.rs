@@ -47,9 +47,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
-use fencepost_core::engine::distributed::team::TeamError;
-use fencepost_core::engine::limits::{Limits, peak_bytes};
-use fencepost_core::registry::{Entry, ModelInstance, Registry, UnknownName};
+use fencepost_engine::distributed::team::TeamError;
+use fencepost_engine::limits::{Limits, peak_bytes};
+use fencepost_registry::{Entry, ModelInstance, Registry, UnknownName};
 
 use crate::matrix::{Matrix, MatrixError, Row};
 
@@ -93,7 +93,7 @@ pub enum CheckError {
     #[error(transparent)]
     Matrix(#[from] MatrixError),
     /// A glob matches no configuration.
-    #[error("{0}. `{program} check --list` lists the configurations", program = fencepost_core::engine::program())]
+    #[error("{0}. `{program} check --list` lists the configurations", program = fencepost_engine::program())]
     Unknown(#[from] UnknownName),
     /// A glob matches only large configurations, and `--all` was not given.
     #[error("`{0}` matches only large configurations; add --all, or give a full name")]

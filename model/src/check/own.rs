@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::PathBuf;
 
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::engine::program;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::program;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::causes::{Causes, is_among};
 use super::judge::Remark;

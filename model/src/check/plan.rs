@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::protocol::Tier;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::{ModelInstance, Registry, matches};
+use fencepost_engine::protocol::Tier;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::{ModelInstance, Registry, matches};
 
 use super::CheckError;
 use super::own::OwnCheck;

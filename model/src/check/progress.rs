@@ -5,8 +5,8 @@ use std::io::Write;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::limits::{Observer, Progress};
-use fencepost_core::engine::path::Indices;
+use fencepost_engine::limits::{Observer, Progress};
+use fencepost_engine::path::Indices;
 use fencepost_fixtures::program::counted;
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 

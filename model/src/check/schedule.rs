@@ -8,15 +8,15 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 
-use fencepost_core::engine::flags::ones;
-use fencepost_core::engine::limits::{Observer, Progress, StopReason};
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::protocol::Tier;
-use fencepost_core::engine::runs::{Counted, Order, Shortest};
-use fencepost_core::engine::search::Labels;
-use fencepost_core::engine::survey::{Request, Strategy};
-use fencepost_core::engine::symbolic::Findings;
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::flags::ones;
+use fencepost_engine::limits::{Observer, Progress, StopReason};
+use fencepost_engine::path::Indices;
+use fencepost_engine::protocol::Tier;
+use fencepost_engine::runs::{Counted, Order, Shortest};
+use fencepost_engine::search::Labels;
+use fencepost_engine::survey::{Request, Strategy};
+use fencepost_engine::symbolic::Findings;
+use fencepost_registry::ModelInstance;
 
 use crate::matrix::Row;
 
@@ -117,7 +117,7 @@ pub(crate) enum Decider {
     #[default]
     Fencepost,
     Symbolic {
-        /// True if the explicit search would count more states; see [`fencepost_core::engine::symbolic`].
+        /// True if the explicit search would count more states; see [`fencepost_engine::symbolic`].
         other_count: bool,
     },
     Lean {

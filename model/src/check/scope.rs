@@ -2,16 +2,16 @@
 
 use std::fmt;
 
-use fencepost_core::engine::events::{Fault, Observed};
-use fencepost_core::engine::flags::PropertyFlags;
-use fencepost_core::engine::keys::text;
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::runs::Counted;
-use fencepost_core::engine::survey::Request;
-use fencepost_core::findings::terms;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::events::{Fault, Observed};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::keys::text;
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::runs::Counted;
+use fencepost_engine::survey::Request;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::findings::terms;
+use fencepost_registry::names::Name;
+use fencepost_registry::{ModelInstance, Registry};
 use serde::Serialize;
 
 const LEAN: &str = "by the lean search";

@@ -6,12 +6,12 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use fencepost_core::engine::distributed::fingerprint::{Fingerprint, Width};
-use fencepost_core::engine::distributed::meet::Common;
-use fencepost_core::engine::distributed::settle::Explored;
-use fencepost_core::engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
-use fencepost_core::engine::limits::{Progress, StopReason};
-use fencepost_core::engine::runs::{Cost, Counted, Shortest};
+use fencepost_engine::distributed::fingerprint::{Fingerprint, Width};
+use fencepost_engine::distributed::meet::Common;
+use fencepost_engine::distributed::settle::Explored;
+use fencepost_engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
+use fencepost_engine::limits::{Progress, StopReason};
+use fencepost_engine::runs::{Cost, Counted, Shortest};
 
 use super::Options;
 use super::progress::Watcher;

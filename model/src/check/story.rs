@@ -2,11 +2,11 @@
 
 use std::time::Instant;
 
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::engine::program;
-use fencepost_core::engine::runs::Shortest;
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::program;
+use fencepost_engine::runs::Shortest;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::{ModelInstance, Registry};
 use serde_json::{Value, json};
 
 use super::Options;

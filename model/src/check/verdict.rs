@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::engine::protocol::{Tier, Walks};
-use fencepost_core::registry::Entry;
+use fencepost_engine::limits::StopReason;
+use fencepost_engine::protocol::{Tier, Walks};
+use fencepost_registry::Entry;
 use fencepost_run::ledger::{Cause, Ledger};
 use indexmap::IndexMap;
 use serde::Serialize;

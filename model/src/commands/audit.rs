@@ -3,9 +3,9 @@
 use std::num::NonZeroUsize;
 
 use clap::Args;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::protocol::Tier;
-use fencepost_core::registry::Registry;
+use fencepost_engine::path::Indices;
+use fencepost_engine::protocol::Tier;
+use fencepost_registry::Registry;
 use fencepost_fixtures::program::counted;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 

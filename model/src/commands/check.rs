@@ -4,14 +4,14 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use fencepost_core::engine::distributed::fingerprint::Width;
-use fencepost_core::engine::distributed::hosts;
-use fencepost_core::engine::distributed::team::Team;
-use fencepost_core::engine::distributed::watch::ENGINE_QUEUE;
-use fencepost_core::engine::protocol::{Tier, Walks};
-use fencepost_core::engine::state_space::StateSpace;
-use fencepost_core::registry::config::{MAX_WALK_STEPS, Question};
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::distributed::fingerprint::Width;
+use fencepost_engine::distributed::hosts;
+use fencepost_engine::distributed::team::Team;
+use fencepost_engine::distributed::watch::ENGINE_QUEUE;
+use fencepost_engine::protocol::{Tier, Walks};
+use fencepost_engine::state_space::StateSpace;
+use fencepost_registry::config::{MAX_WALK_STEPS, Question};
+use fencepost_registry::{ModelInstance, Registry};
 use fencepost_run::Outputs;
 use fencepost_run::ledger::Conclusion;
 

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use clap::Args;
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::{ModelInstance, Registry, RenderError};
+use fencepost_engine::limits::StopReason;
+use fencepost_engine::path::Indices;
+use fencepost_registry::{ModelInstance, Registry, RenderError};
 
 use super::gallery::Questions;
 use crate::cause::Diagnoser;

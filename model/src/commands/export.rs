@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use fencepost_core::registry::{Registry, UnknownName, matches};
+use fencepost_registry::{Registry, UnknownName, matches};
 use fencepost_run::ledger::Conclusion;
 
 use super::checkout;

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::{fs, io};
 
 use clap::Args;
-use fencepost_core::engine::flags::ones;
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::{ModelInstance, Registry, UnknownName, matches};
+use fencepost_engine::flags::ones;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::path::Indices;
+use fencepost_registry::{ModelInstance, Registry, UnknownName, matches};
 use fencepost_fixtures::program::counted;
 use fencepost_run::OutputFolder;
 

@@ -6,9 +6,9 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::key_and_value;
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_registry::Registry;
+use fencepost_registry::config::key_and_value;
 use fencepost_run::ledger::{Cause, Conclusion};
 use fencepost_run::{OutputFolder, Outputs};
 

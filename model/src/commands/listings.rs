@@ -5,10 +5,10 @@ use std::fmt::Write;
 use std::io::IsTerminal;
 
 use clap::Args;
-use fencepost_core::engine::keys::text;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{Entry, Registry, UnknownName};
+use fencepost_engine::keys::text;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::names::Name;
+use fencepost_registry::{Entry, Registry, UnknownName};
 
 use crate::error::CliError;
 use crate::matrix::Matrix;

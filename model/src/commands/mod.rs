@@ -16,9 +16,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use fencepost_core::engine::{OTHER_PROGRAM, program};
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::{OTHER_PROGRAM, program};
+use fencepost_registry::Registry;
+use fencepost_registry::shipped::Shipped;
 
 use crate::embedded::MODELS;
 use crate::error::CliError;

@@ -5,11 +5,11 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
-use fencepost_core::engine::flags::PropertyFlags;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::program;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::{ModelInstance, Registry, RenderError};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::path::Indices;
+use fencepost_engine::program;
+use fencepost_registry::config::Question;
+use fencepost_registry::{ModelInstance, Registry, RenderError};
 
 use crate::bugs::Known;
 use crate::cause::{Diagnoser, Length, Mistake, ViolatingPath};

@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use clap::Args;
-use fencepost_core::registry::Registry;
+use fencepost_registry::Registry;
 use fencepost_run::ignore_closed_pipe;
 
 use crate::error::CliError;

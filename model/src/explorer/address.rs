@@ -3,7 +3,7 @@
 use std::io;
 use std::net::{SocketAddr, TcpListener, ToSocketAddrs};
 
-use fencepost_core::engine::path::Indices;
+use fencepost_engine::path::Indices;
 
 /// An error from opening the explorer's listening socket.
 #[derive(Debug, thiserror::Error)]

@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use fencepost_core::registry::ModelInstance;
+use fencepost_registry::ModelInstance;
 
 /// The maximum number of child processes, each serving one configuration. They keep no state, so one that has ended
 /// is restarted at the next request for it.

@@ -1,12 +1,12 @@
 //! The rows of the index: one per bug, with the findings first and by rank. A row's names work in the search and as addresses.
 
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::Registry;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::names::Name;
+use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
 use serde::Serialize;
 

@@ -1,6 +1,6 @@
 //! The findings' pages of the manual as HTML, so that a counterexample can link to its finding without a network.
 
-use fencepost_core::findings::Finding;
+use fencepost_registry::findings::Finding;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 /// The name and the text of each file in `docs/findings`.

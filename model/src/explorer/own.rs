@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::ModelInstance;
-use fencepost_core::registry::names::trace_id_prefix;
+use fencepost_engine::path::Indices;
 use fencepost_fixtures::program::printable;
+use fencepost_registry::ModelInstance;
+use fencepost_registry::names::trace_id_prefix;
 use serde::Serialize;
 
 use super::catalogue::Counterexample;

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::program;
-use fencepost_core::engine::timeline;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::OWN_MODEL;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{ModelInstance, Registry, RenderError};
+use fencepost_engine::program;
+use fencepost_engine::timeline;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::OWN_MODEL;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::names::Name;
+use fencepost_registry::{ModelInstance, Registry, RenderError};
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, context};

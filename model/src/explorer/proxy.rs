@@ -8,10 +8,10 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::flags::PropertyFlags;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::timeline::Timeline;
-use fencepost_core::registry::{ModelInstance, Property};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::path::Indices;
+use fencepost_engine::timeline::Timeline;
+use fencepost_registry::{ModelInstance, Property};
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
 

@@ -3,9 +3,9 @@
 use std::error::Error;
 use std::path::Path;
 
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::names::Name;
 use fencepost_fixtures::program::read_text;
+use fencepost_registry::Registry;
+use fencepost_registry::names::Name;
 use serde::Deserialize;
 
 use super::catalogue::{Counterexample, Sides};

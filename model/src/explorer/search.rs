@@ -10,9 +10,9 @@ use std::process::ChildStdin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::limits::{Limits, Progress, StopReason};
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::limits::{Limits, Progress, StopReason};
+use fencepost_engine::path::Indices;
+use fencepost_registry::ModelInstance;
 use indicatif::HumanCount;
 use serde::{Deserialize, Serialize};
 

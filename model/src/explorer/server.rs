@@ -22,8 +22,8 @@ use std::net::TcpListener;
 use std::rc::Rc;
 use std::time::SystemTime;
 
-use fencepost_core::engine::path::{Indices, PathError};
-use fencepost_core::registry::{Registry, RenderError, UnknownName};
+use fencepost_engine::path::{Indices, PathError};
+use fencepost_registry::{Registry, RenderError, UnknownName};
 use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use tiny_http::{Method, Request};
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use fencepost_core::registry::{Entry, Registry};
+use fencepost_registry::{Entry, Registry};
 use fencepost_fixtures::yaml;
 use fencepost_run::{OutputFolder, Outputs, update_file};
 

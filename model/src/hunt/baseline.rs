@@ -7,8 +7,8 @@
 
 use std::collections::HashSet;
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::limits::Limits;
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::triage::{Care, name};

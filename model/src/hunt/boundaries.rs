@@ -3,10 +3,10 @@
 //! Such a path violates nothing in the right model, which may not even offer its last steps. So it names its steps in the
 //! explorer's words, and not by their indices.
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::config::ResolvedConfig;
-use fencepost_core::registry::names::Name;
+use fencepost_engine::path::Indices;
 use fencepost_fixtures::yaml;
+use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::names::Name;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -48,8 +48,8 @@ impl Boundary {
 mod tests {
     use super::*;
     use crate::embedded::MODELS;
-    use fencepost_core::registry::Registry;
-    use fencepost_core::registry::config::Question;
+    use fencepost_registry::Registry;
+    use fencepost_registry::config::Question;
 
     /// A path that stops earlier or goes further has met other offsets or epochs than those that it was stored for.
     #[test]

@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use fencepost_core::engine::comparison::{Harm, Harmful, compare};
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::comparison::{Harm, Harmful, compare};
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::{Entry, Hunt};

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
-use fencepost_core::engine::events::Observed;
-use fencepost_core::engine::fair;
-use fencepost_core::engine::flags::{PropertyFlags, ones};
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::config::ResolvedConfig;
+use fencepost_engine::events::Observed;
+use fencepost_engine::fair;
+use fencepost_engine::flags::{PropertyFlags, ones};
+use fencepost_engine::keys::text;
+use fencepost_registry::config::ResolvedConfig;
 use indexmap::IndexMap;
 use serde::Serialize;
 use serde_json::Value;

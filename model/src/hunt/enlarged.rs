@@ -6,10 +6,10 @@
 
 use std::cell::Cell;
 
-use fencepost_core::engine::keys::{About, text};
-use fencepost_core::engine::script::Likeness;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::keys::{About, text};
+use fencepost_engine::script::Likeness;
+use fencepost_engine::simulate::Random;
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use crate::cause::{Case, Diagnoser};
 

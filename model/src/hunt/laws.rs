@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::simulate::Random;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::FINDINGS;
 
 use super::baseline::Effect;
 use super::{Entry, Hunt, HuntResult, Label, Options};

@@ -49,12 +49,12 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::assertion::FailedAssertion;
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::names::Name;
+use fencepost_registry::shipped::Shipped;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use self::coverage::{Coverage, Tally};
@@ -393,7 +393,7 @@ impl<'a> Hunt<'a> {
         }
         for all in [&mut entries, &mut fixed] {
             all.sort_by_key(|entry| {
-                let place = entry.cause().finding().map(fencepost_core::findings::Finding::rank);
+                let place = entry.cause().finding().map(fencepost_registry::findings::Finding::rank);
                 let remoteness = entry.is_new().then(|| (!entry.is_added(), !entry.cause().is_new()));
                 (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
             });

@@ -2,9 +2,9 @@
 //!
 //! The property is switched off after such an event, so the other searches cannot find the loss. These walks check it anyway.
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::path::Indices;
+use fencepost_engine::simulate::Random;
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::Hunt;
 use super::plan::Permit;

@@ -1,10 +1,10 @@
 //! The bounds that a hunt varies. `model/data/hunt/README.md` describes the files.
 
-use fencepost_core::engine::effort::Prices;
-use fencepost_core::engine::keys::{About, text};
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::config::{Question, ResolvedConfig, key_and_value};
+use fencepost_engine::effort::Prices;
+use fencepost_engine::keys::{About, text};
+use fencepost_engine::simulate::Random;
 use fencepost_fixtures::yaml;
+use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
 use indexmap::{IndexMap, IndexSet};
 use serde::Deserialize;
 use serde_json::Value;
@@ -217,7 +217,7 @@ impl Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencepost_core::registry::Registry;
+    use fencepost_registry::Registry;
 
     #[test]
     fn each_plan_covers_every_key_and_each_fault_fits_a_size() {

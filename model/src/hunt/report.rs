@@ -4,8 +4,8 @@ use std::collections::HashSet;
 use std::fmt::Write;
 use std::time::Duration;
 
-use fencepost_core::engine::fair::Stall;
-use fencepost_core::engine::program;
+use fencepost_engine::fair::Stall;
+use fencepost_engine::program;
 use fencepost_fixtures::program::escape_markdown;
 use fencepost_run::junit::{self, Status, Suite};
 use serde_json::{Value, json};
@@ -461,9 +461,9 @@ mod tests {
     use super::*;
     use crate::cause::{Diagnoser, Repair};
     use crate::embedded::{Model, records};
-    use fencepost_core::engine::fair;
-    use fencepost_core::registry::Registry;
-    use fencepost_core::registry::config::Question;
+    use fencepost_engine::fair;
+    use fencepost_registry::Registry;
+    use fencepost_registry::config::Question;
 
     /// The endless truncation of KAFKA-15608.
     #[test]

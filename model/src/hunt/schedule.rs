@@ -10,11 +10,11 @@ use std::sync::atomic::Ordering;
 use std::sync::{Mutex, mpsc};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::assertion::FailedAssertion;
-use fencepost_core::engine::effort;
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::effort;
+use fencepost_engine::limits::StopReason;
+use fencepost_engine::simulate::Random;
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::searches::{Handler, Task};

@@ -10,14 +10,14 @@
 
 use std::time::Duration;
 
-use fencepost_core::engine::effort;
-use fencepost_core::engine::flags::{PropertyFlags, ones};
-use fencepost_core::engine::limits::{Silent, StopReason};
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::runs::Counted;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::effort;
+use fencepost_engine::flags::{PropertyFlags, ones};
+use fencepost_engine::limits::{Silent, StopReason};
+use fencepost_engine::path::Indices;
+use fencepost_engine::runs::Counted;
+use fencepost_engine::simulate::Random;
+use fencepost_engine::survey::{Request, SearchResult, Strategy};
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::ladder::Rung;
 use super::{Entry, Hunt};

@@ -1,8 +1,8 @@
-//! Looks for endless work in a fixed variant, with [fair runs](fencepost_core::engine::fair) from the states of random walks.
+//! Looks for endless work in a fixed variant, with [fair runs](fencepost_engine::fair) from the states of random walks.
 
-use fencepost_core::engine::fair;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::config::ResolvedConfig;
+use fencepost_engine::fair;
+use fencepost_engine::simulate::Random;
+use fencepost_registry::config::ResolvedConfig;
 
 use super::Hunt;
 use super::searches::{SAMPLE_STEPS, Task};

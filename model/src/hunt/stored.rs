@@ -4,14 +4,14 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::script::Script;
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{GENERAL, Registry};
+use fencepost_engine::keys::text;
+use fencepost_engine::path::Indices;
+use fencepost_engine::script::Script;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_registry::names::Name;
+use fencepost_registry::{GENERAL, Registry};
 use indexmap::IndexMap;
 
 use super::boundaries::Boundary;
@@ -329,9 +329,9 @@ mod tests {
     use super::*;
     use crate::embedded::MODELS;
     use crate::hunt::Options;
-    use fencepost_core::engine::effort;
-    use fencepost_core::engine::keys::About;
-    use fencepost_core::engine::simulate::Random;
+    use fencepost_engine::effort;
+    use fencepost_engine::keys::About;
+    use fencepost_engine::simulate::Random;
 
     /// The keys that count brokers, members, partitions or their like.
     const SIZES: [&str; 6] = ["brokers", "members", "partitions", "other_partitions", "keys", "producers"];

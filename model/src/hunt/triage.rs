@@ -7,13 +7,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
-use fencepost_core::engine::events::Observed;
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::{effort, fair};
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::UnknownName;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
+use fencepost_engine::events::Observed;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::{effort, fair};
+use fencepost_registry::UnknownName;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_registry::names::Name;
 
 use super::Hunt;
 use super::baseline::{Compared, Effect};

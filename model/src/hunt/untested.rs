@@ -1,9 +1,9 @@
 //! The user's faults that never occurred in a hunt, and the user's rules that took no effect.
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
+use fencepost_engine::limits::Limits;
+use fencepost_engine::protocol::Walks;
+use fencepost_engine::simulate::Random;
+use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::plan::Change;
 use super::{Entry, Hunt, HuntResult};

@@ -4,8 +4,8 @@ use std::io::IsTerminal;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::limits::Progress;
-use fencepost_core::engine::path::Indices;
+use fencepost_engine::limits::Progress;
+use fencepost_engine::path::Indices;
 use serde_json::json;
 
 use super::reports::Reports;

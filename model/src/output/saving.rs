@@ -8,9 +8,9 @@ use std::cell::Cell;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 use fencepost_fixtures::program::printable;
 use fencepost_run::OutputFolder;
 

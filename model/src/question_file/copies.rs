@@ -4,12 +4,12 @@
 
 use std::sync::LazyLock;
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::config::ResolvedConfig;
-use fencepost_core::registry::names::Name;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::PRESENT;
 use fencepost_fixtures::yaml;
+use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::names::Name;
 use serde::Deserialize;
 
 type Pair = (String, String);

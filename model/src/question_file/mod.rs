@@ -7,14 +7,14 @@ mod starter;
 
 use std::fmt;
 
-use fencepost_core::engine::keys::{About, text};
-use fencepost_core::engine::program;
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_core::registry::{GENERAL, Registry};
+use fencepost_engine::keys::{About, text};
+use fencepost_engine::program;
+use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::{GENERAL, Registry};
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};

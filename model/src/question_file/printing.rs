@@ -2,13 +2,13 @@
 
 use std::fmt::Write;
 
-use fencepost_core::engine::keys::{About, text};
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_core::registry::names::Name;
+use fencepost_engine::keys::{About, text};
+use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::variants::design::{PRESENT, is_part_of};
 use fencepost_fixtures::yaml;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::names::Name;
 use serde_json::{Value, json};
 
 use super::{BECAUSE, CHANGES, VERDICTS, VERSION, as_given, brings_a_bug_back};

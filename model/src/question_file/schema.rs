@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_core::engine::keys::About;
-use fencepost_core::registry::config::{MAX_WALK_STEPS, Question, QuestionError};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::fixes;
-use fencepost_core::registry::{Entry, ModelInstance, Registry};
+use fencepost_engine::keys::About;
 use fencepost_fixtures::variants::bug_names::is_id;
 use fencepost_fixtures::variants::design::{Fix, STATES};
+use fencepost_registry::config::{MAX_WALK_STEPS, Question, QuestionError};
+use fencepost_registry::names::Name;
+use fencepost_registry::release::fixes;
+use fencepost_registry::{Entry, ModelInstance, Registry};
 use serde_json::{Map, Value, json};
 
 use crate::story::{Vocabulary, vocabularies};

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_core::harness::{LATEST_STARTER, THREE_BROKER_STARTER};
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
+use fencepost_engine::harness::{LATEST_STARTER, THREE_BROKER_STARTER};
 use fencepost_fixtures::yaml;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::names::Name;
 
 use crate::embedded::{Model, Starter};
 

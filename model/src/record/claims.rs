@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::keys::{is_on, text};
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::survey::{Request, SearchResult, Strategy};
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 use serde_json::Value;
 
 use super::presence::shown;

@@ -20,7 +20,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
-use fencepost_core::registry::Registry;
+use fencepost_registry::Registry;
 
 use crate::embedded::MODELS;
 

@@ -1,11 +1,11 @@
 //! Completes the stored counterexamples in `model/data/hunt/paths`.
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::path::Indices;
+use fencepost_engine::simulate::Random;
 use fencepost_fixtures::yaml;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 
 use crate::cause::{Case, Diagnoser, Limit};
 use crate::embedded::Record;

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::Release;
+use fencepost_engine::limits::Limits;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_registry::names::Name;
+use fencepost_registry::release::Release;
 
 use crate::bugs::{Known, is_modelled, lines};
 use crate::cause::{Case, Diagnoser, Limit, Repair};

@@ -4,10 +4,10 @@
 
 use std::collections::HashMap;
 
-use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{GENERAL, Registry};
+use fencepost_engine::keys::{is_on, text};
+use fencepost_registry::config::Question;
+use fencepost_registry::names::Name;
+use fencepost_registry::{GENERAL, Registry};
 
 use super::claims::{bounds, checker};
 use crate::bugs::{Known, lines};

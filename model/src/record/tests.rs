@@ -1,6 +1,6 @@
-use fencepost_core::findings::{FINDINGS, Finding};
-use fencepost_core::registry::Registry;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::Registry;
+use fencepost_registry::findings::{FINDINGS, Finding};
 
 use super::claims::checker;
 use super::presence::shown;

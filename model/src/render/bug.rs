@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_core::engine::program;
-use fencepost_core::findings::Finding;
+use fencepost_engine::program;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::findings::Finding;
 
 use super::unmodelled::instead;
 use crate::bugs::{DemoResult, Known, Presence, in_words, lines, runs, runs_of_fixed};

@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_core::engine::flags::PropertyFlags;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::program;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{ModelInstance, RenderError};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::path::Indices;
+use fencepost_engine::program;
+use fencepost_registry::names::Name;
+use fencepost_registry::{ModelInstance, RenderError};
 
 use super::steps::first_violations;
 use crate::cause::harm_rank;

@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use fencepost_core::engine::path::{Indices, PathError};
-use fencepost_core::engine::timeline::Timeline;
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::path::{Indices, PathError};
+use fencepost_engine::timeline::Timeline;
 use fencepost_fixtures::program::wrap;
+use fencepost_registry::ModelInstance;
 use indexmap::IndexMap;
 
 use super::bug::withdrawal;

@@ -2,15 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
-use fencepost_core::engine::path::{Indices, PathError};
-use fencepost_core::engine::protocol::{Aim, Goal};
-use fencepost_core::registry::{ModelInstance, Registry, RenderError, UnknownName};
+use fencepost_engine::path::{Indices, PathError};
+use fencepost_engine::protocol::{Aim, Goal};
 use fencepost_fixtures::Document;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::variants::design::PRESENT;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::{ModelInstance, Registry, RenderError, UnknownName};
 
 use crate::route::{NamedBug, Violation};
 use crate::traces;
@@ -177,7 +177,7 @@ fn counterexample(
     path: &Indices,
     property: &str,
 ) -> Result<Document, RenderError> {
-    let name = fencepost_core::registry::names::trace_id_prefix(named);
+    let name = fencepost_registry::names::trace_id_prefix(named);
     let id =
         format!("{name}/{}", property.to_lowercase().replace('\'', "-prime")).parse().map_err(RenderError::Trace)?;
     let claim = instance.properties().into_iter().find(|claim| claim.id == property);

@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use fencepost_core::engine::program;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::names::Name;
+use fencepost_engine::program;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::Registry;
+use fencepost_registry::findings::Finding;
+use fencepost_registry::names::Name;
 
 use crate::bugs::Known;
 use crate::render::text::{paragraph, wrapped};

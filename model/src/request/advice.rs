@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use clap::error::{ContextKind, ErrorKind};
-use fencepost_core::engine::program;
-use fencepost_core::harness::LATEST_STARTER;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{GENERAL, Registry, UnknownName, variant_of_release};
+use fencepost_engine::harness::LATEST_STARTER;
+use fencepost_engine::program;
 use fencepost_fixtures::corpus;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
 use fencepost_fixtures::yaml;
+use fencepost_registry::names::Name;
+use fencepost_registry::{GENERAL, Registry, UnknownName, variant_of_release};
 use indexmap::{IndexMap, IndexSet};
 use serde::de::IgnoredAny;
 

@@ -1,7 +1,7 @@
 //! The cell of a table that `--violates` and `--column` select in `show` and `explore`.
 
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 
 use super::limits::LimitArgs;
 use super::overrides::Overrides;

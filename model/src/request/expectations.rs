@@ -1,8 +1,8 @@
 //! The expectations that `--print-config` writes. Each expected failure names its causes.
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::limits::Limits;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 use indexmap::IndexSet;
 
 use crate::cause::{Case, Diagnosis, Length};

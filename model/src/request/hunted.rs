@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::Release;
+use fencepost_engine::limits::Limits;
 use fencepost_fixtures::program::printable;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::names::Name;
+use fencepost_registry::release::Release;
 use indexmap::IndexMap;
 
 use super::advice;
@@ -170,7 +170,7 @@ impl Hunted {
     /// The value of each pinned key.
     fn pins(&self, general: &ResolvedConfig) -> Vec<(String, String)> {
         let Question { bounds, rules, .. } = &self.question;
-        let pin = |key: &fencepost_core::engine::keys::About| {
+        let pin = |key: &fencepost_engine::keys::About| {
             let in_rules = rules.iter().rfind(|(name, _)| key.has_kafka_name(name));
             let (name, value) = in_rules.or_else(|| bounds.iter().rfind(|(name, _)| key.is_named(name)))?;
             Some((key.name.clone(), key.translated(name, value)))

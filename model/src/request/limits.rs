@@ -4,7 +4,7 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use fencepost_core::engine::limits::{Limits, resident_bytes};
+use fencepost_engine::limits::{Limits, resident_bytes};
 use fencepost_run::interruption_flag;
 
 pub(crate) const CUT_SHORT: u8 = 4;

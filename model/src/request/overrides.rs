@@ -4,12 +4,12 @@ use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
-use fencepost_core::engine::keys::text;
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, ResolvedConfig, key_and_value};
-use fencepost_core::registry::release::fixes;
+use fencepost_engine::keys::text;
+use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::variants::design::{Fix, harm_of};
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
+use fencepost_registry::release::fixes;
 
 use super::question_files::{self, files_in, is_question_file};
 use super::wording;

@@ -1,10 +1,10 @@
 //! The flags with which a user gives `show` a path: action indices from the explorer, and steps in words.
 
 use clap::Args;
-use fencepost_core::engine::keys::{About, text};
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::{ModelInstance, Registry, RenderError};
+use fencepost_engine::keys::{About, text};
+use fencepost_engine::path::Indices;
+use fencepost_registry::config::Question;
+use fencepost_registry::{ModelInstance, Registry, RenderError};
 use serde_json::Value;
 
 use crate::error::CliError;

@@ -1,9 +1,9 @@
 //! Resolves the arguments of `check` into its plan.
 
-use fencepost_core::engine::program;
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::{Registry, matches};
+use fencepost_engine::program;
+use fencepost_engine::protocol::Walks;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::{Registry, matches};
 use indexmap::IndexSet;
 
 use super::overrides::{Overrides, refuse_unsafe_fixes};

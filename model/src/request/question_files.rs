@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_registry::shipped::Shipped;
 use fencepost_fixtures::program::{input_files, is_yaml, read_text};
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;

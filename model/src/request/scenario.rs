@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::registry::{ModelInstance, Registry, RenderError};
+use fencepost_engine::path::Indices;
+use fencepost_registry::{ModelInstance, Registry, RenderError};
 
 use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;

@@ -4,17 +4,17 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::program;
-use fencepost_core::engine::protocol::Tier;
-use fencepost_core::engine::runs::{Counted, Order, Shortest};
-use fencepost_core::engine::survey::{Request, SearchResult};
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::{ModelInstance, Registry, UnknownName};
+use fencepost_engine::limits::Limits;
+use fencepost_engine::path::Indices;
+use fencepost_engine::program;
+use fencepost_engine::protocol::Tier;
+use fencepost_engine::runs::{Counted, Order, Shortest};
+use fencepost_engine::survey::{Request, SearchResult};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
 use fencepost_fixtures::{Document, corpus};
+use fencepost_registry::findings::Finding;
+use fencepost_registry::{ModelInstance, Registry, UnknownName};
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;

@@ -1,11 +1,11 @@
 //! A question's design in the words that the user wrote.
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::FIXED;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::names::Name;
 
 use crate::question_file::last_values;
 use crate::render::bug::run_or_read;

@@ -1,11 +1,11 @@
 //! The designs that the name of a KIP or a bug compares. Each column derives from its table's first, so all have equal bounds.
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{GENERAL, Registry};
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::names::Name;
+use fencepost_registry::{GENERAL, Registry};
 
 use super::designs::{Kip, Wording};
 use super::nouns::meant_keys;

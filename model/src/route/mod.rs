@@ -16,16 +16,16 @@ mod nouns;
 mod proposal;
 mod traced;
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::engine::timeline::Timeline;
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::fixes;
-use fencepost_core::registry::shipped::Shipped;
-use fencepost_core::registry::{ModelInstance, Registry, variant_of_release};
+use fencepost_engine::keys::text;
+use fencepost_engine::timeline::Timeline;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::findings::FINDINGS;
+use fencepost_registry::names::Name;
+use fencepost_registry::release::fixes;
+use fencepost_registry::shipped::Shipped;
+use fencepost_registry::{ModelInstance, Registry, variant_of_release};
 
 pub(crate) use self::comparison::{Column, Comparison, Rejected, Table};
 pub(crate) use self::designs::{Design, designs, releases_and_fix};

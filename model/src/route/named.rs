@@ -5,13 +5,13 @@
 
 use std::sync::Arc;
 
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::runs::Shortest;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{ModelInstance, Registry, variant_of_release};
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::path::Indices;
+use fencepost_engine::runs::Shortest;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::findings::Finding;
+use fencepost_registry::names::Name;
+use fencepost_registry::{ModelInstance, Registry, variant_of_release};
 
 use super::designs;
 use crate::bugs::{Known, counterexample};

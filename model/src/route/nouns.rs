@@ -1,10 +1,10 @@
 //! The nouns that reports use for bounds, such as "elections". Each counts some keys, and leads a user back to them.
 
-use fencepost_core::engine::events::Observed;
-use fencepost_core::engine::keys::{ANY_NAME, About, text};
-use fencepost_core::engine::program;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_engine::events::Observed;
+use fencepost_engine::keys::{ANY_NAME, About, text};
+use fencepost_engine::program;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 
 /// Models, a noun with its plural ending, the keys that it counts, and the other keys that limit it.
 const NOUNS: &[[&str; 4]] = &[
@@ -150,7 +150,7 @@ mod tests {
     use super::*;
     use crate::embedded::{MODELS, Model};
     use crate::route::designs;
-    use fencepost_core::registry::names::Name;
+    use fencepost_registry::names::Name;
 
     fn general(protocol: &str) -> ResolvedConfig {
         let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };

@@ -53,7 +53,7 @@ impl Proposal {
 mod tests {
     use super::*;
     use crate::route::kafka_bugs_named;
-    use fencepost_core::registry::Registry;
+    use fencepost_registry::Registry;
 
     #[test]
     fn every_name_of_a_design_opens_that_design_in_any_spelling() {

@@ -3,10 +3,10 @@
 //! The design of a bug in Kafka's history has only that bug. Its trace has the same steps in a whole release, so that this
 //! release passes it.
 
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_registry::Registry;
+use fencepost_registry::release::Release;
 
 use super::{NamedBug, Violation, designs, in_release};
 use crate::bugs::{is_modelled, lines};

@@ -1,4 +1,4 @@
-//! Decides what the user's settings mean for a bug. `model/core/findings/README.md` gives the syntax of a condition.
+//! Decides what the user's settings mean for a bug. `fixtures/bugs/findings/README.md` gives the syntax of a condition.
 
 use std::mem::discriminant;
 

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::findings::Finding;
 
 use crate::demos::runs;
 

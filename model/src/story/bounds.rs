@@ -4,8 +4,8 @@
 //! can cause it at all. Some delays are steps of their own only if the story mentions them, or if they are cheap and
 //! the timing is `any`. The search reports any step that a budget blocks, so a mistake here never gives a pass.
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::config::ResolvedConfig;
+use fencepost_engine::keys::text;
+use fencepost_registry::config::ResolvedConfig;
 
 use super::Timing;
 use super::syntax::{Hold, Kind, Pattern, Step};

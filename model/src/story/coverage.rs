@@ -1,12 +1,12 @@
 //! What a story's result does not cover: the delays that `timing: any` leaves out, and the features that its release lacks.
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::release::Release;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::Feature;
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::names::Name;
+use fencepost_registry::release::Release;
+use fencepost_registry::shipped::Shipped;
 
 use super::bounds::Needs;
 use super::{Story, Timing, Vocabulary, is_given};

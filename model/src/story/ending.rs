@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::plot::{Blocked, Played};
-use fencepost_core::engine::verbs::{By, Since, Undone};
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::plot::{Blocked, Played};
+use fencepost_engine::verbs::{By, Since, Undone};
+use fencepost_registry::ModelInstance;
 use indexmap::IndexSet;
 
 use super::schedule::Play;

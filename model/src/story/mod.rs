@@ -26,11 +26,11 @@ mod waits;
 
 use std::sync::Arc;
 
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::engine::plot::{Played, Run};
-use fencepost_core::engine::script::Script;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::plot::{Played, Run};
+use fencepost_engine::script::Script;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::{ModelInstance, Registry};
 use serde::Deserialize;
 
 use self::bounds::Needs;

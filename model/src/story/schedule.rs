@@ -7,10 +7,10 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::plot::{Line, Played, Plot, Turn};
-use fencepost_core::engine::verbs::Move;
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::plot::{Line, Played, Plot, Turn};
+use fencepost_engine::verbs::Move;
+use fencepost_registry::ModelInstance;
 
 use super::coverage::oldest_release;
 use super::syntax::{Kind, Pattern, Step};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use fencepost_core::engine::verbs::Move;
+use fencepost_engine::verbs::Move;
 use serde::de::{MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 

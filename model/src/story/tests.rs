@@ -1,6 +1,6 @@
 use std::fmt::Write;
 
-use fencepost_core::engine::path::Indices;
+use fencepost_engine::path::Indices;
 use indexmap::IndexSet;
 
 use super::vocabulary::When;

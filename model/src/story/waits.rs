@@ -3,8 +3,8 @@
 //! A routine step waits for a later line that names it, but Kafka knows nothing of later lines. So a stuck line may be
 //! possible after all. Every other wait stays, because the story's bug can depend on it.
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::limits::Limits;
+use fencepost_registry::ModelInstance;
 
 use super::Story;
 use super::schedule::{Ended, Play, Wait, is_across};

@@ -1,10 +1,11 @@
 //! What the exports of Kafka's four main models share. Each model renders its steps, and these functions write the headers.
 
-use fencepost_core::engine::protocol::{Catalogue, Exported, Goal, Walk};
-use fencepost_core::engine::repeat::Repetition;
-use fencepost_core::engine::world::World;
-use fencepost_core::harness::shared::goal_list;
+use fencepost_engine::harness::goal_list;
+use fencepost_engine::protocol::{Catalogue, Exported, Goal, Walk};
+use fencepost_engine::repeat::Repetition;
+use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
+use fencepost_fixtures::TraceId;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Trace, Vocabulary};
 use fencepost_fixtures::variants::{self, Variant};
 
@@ -96,7 +97,7 @@ pub(crate) fn twin<P: Catalogue>(
     repeat: impl FnOnce(Header, &World<P>) -> Result<Option<Document>, String>,
 ) -> Result<Document, String> {
     let (variant, fixed) = model.fixed().expect("a model with twins has a fixed variant");
-    let title = goal_list::title(&header.id).map_or_else(|| format!("With the fix: {}", goal.title), str::to_owned);
+    let title = listed_title(&header.id).map_or_else(|| format!("With the fix: {}", goal.title), str::to_owned);
     let bounds = bounds(goal.configuration.rsplit('/').next().unwrap_or_default());
     let origin = Origin::Twin { of: goal.id.clone(), configuration: format!("{}/{variant}/{bounds}", P::NAME) };
     let mut twin = repeat(Header { title, origin, ..header }, &World::new(fixed))?
@@ -143,4 +144,17 @@ pub(crate) fn until_rest<'a, P: Catalogue>(fixed: &'a World<P>, walk: &Walk<P>) 
     let mut repetition = Repetition::of(fixed, walk);
     repetition.settle(&|_| false);
     repetition
+}
+
+/// The title that the protocol's `titles.txt` has for a trace.
+fn listed_title(id: &TraceId) -> Option<&'static str> {
+    let (protocol, id) = id.as_str().split_once('/')?;
+    let file = match protocol {
+        "fencing" => fencepost_fencing::harness::TITLES,
+        "compaction" => fencepost_compaction::harness::TITLES,
+        "replication" => fencepost_replication::harness::TITLES,
+        "consumer" => fencepost_consumer::harness::TITLES,
+        _ => return None,
+    };
+    goal_list::titles(file).find(|(listed, _)| *listed == id).map(|(_, title)| title)
 }

@@ -1,6 +1,6 @@
 //! Writes the paths of the built-in models as traces, with one folder per model.
 //!
-//! No search runs this code, so it is here and not in the optimised `fencepost-core`. The goals in that crate's `harness`
+//! No search runs this code, so it is here and not in the models' optimised crates. The goals in a model's `harness`
 //! say which paths `export` writes.
 
 #![allow(
@@ -19,19 +19,19 @@ mod rendering;
 pub mod replication;
 mod tiering;
 
-use fencepost_core::engine::protocol::Goal;
-use fencepost_core::protocols::classic::Classic;
-use fencepost_core::protocols::compaction::Compaction;
-use fencepost_core::protocols::consumer::Consumer;
-use fencepost_core::protocols::controller::Controller;
-use fencepost_core::protocols::fencing::Fencing;
-use fencepost_core::protocols::gaps::Gaps;
-use fencepost_core::protocols::replication::Replication;
-use fencepost_core::protocols::tiering::Tiering;
-use fencepost_core::protocols::tla::{Tla, async_isr::AsyncIsr, variants};
-use fencepost_core::registry::traces::{Exporter, exporter};
-use fencepost_core::registry::{Entry, ModelInstance};
+use fencepost_classic::Classic;
+use fencepost_compaction::Compaction;
+use fencepost_consumer::Consumer;
+use fencepost_controller::Controller;
+use fencepost_engine::protocol::Goal;
+use fencepost_fencing::Fencing;
 use fencepost_fixtures::{Document, TraceId};
+use fencepost_gaps::Gaps;
+use fencepost_registry::traces::{Exporter, exporter};
+use fencepost_registry::{Entry, ModelInstance};
+use fencepost_replication::Replication;
+use fencepost_tiering::Tiering;
+use fencepost_tla::{Tla, async_isr::AsyncIsr, variants};
 
 use self::replication::convergence;
 
@@ -74,7 +74,7 @@ pub(crate) fn ids(entry: &Entry) -> impl Iterator<Item = TraceId> {
 
 #[cfg(test)]
 mod tests {
-    use fencepost_core::registry::Registry;
+    use fencepost_registry::Registry;
 
     #[test]
     fn every_built_in_model_writes_a_random_path_unless_it_is_a_port() {

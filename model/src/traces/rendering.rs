@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
-use fencepost_core::engine::world::Envelope;
-use fencepost_core::harness::shared::goal_list::parsed;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::world::Envelope;
 use fencepost_fixtures::names::{BrokerName, MessageName};
 use fencepost_fixtures::trace::{Step, Vocabulary};
 

@@ -20,9 +20,9 @@ const CASES = [
   ["compaction-hides-divergence", 7, "producer, controller, A, B, C", "A"],
 ];
 const FINDINGS = fs
-  .readdirSync("model/core/findings")
+  .readdirSync("fixtures/bugs/findings")
   .filter((file) => file.endsWith(".json"))
-  .map((file) => ({ name: file.slice(0, -5), ...JSON.parse(fs.readFileSync(`model/core/findings/${file}`, "utf8")) }));
+  .map((file) => ({ name: file.slice(0, -5), ...JSON.parse(fs.readFileSync(`fixtures/bugs/findings/${file}`, "utf8")) }));
 
 const show = (...args) => execFileSync(process.env.FENCEPOST_MODEL, ["show", ...args], { encoding: "utf8" });
 const oneLine = (text) => text.replace(/\s+/g, " ").trim();

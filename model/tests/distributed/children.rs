@@ -7,10 +7,10 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::distributed::fingerprint::Width;
-use fencepost_core::engine::distributed::hosts;
-use fencepost_core::engine::distributed::team::{Team, TeamError, run};
-use fencepost_core::engine::limits::Limits;
+use fencepost_engine::distributed::fingerprint::Width;
+use fencepost_engine::distributed::hosts;
+use fencepost_engine::distributed::team::{Team, TeamError, run};
+use fencepost_engine::limits::Limits;
 
 use crate::equal::{Unseen, common, task};
 use crate::puzzle::Puzzle;
@@ -151,7 +151,7 @@ fn child() {
         pause: Duration::from_millis(told("CHILD_PAUSE").expect("a number")),
         panics_at: told("CHILD_PANICS"),
     };
-    let common = fencepost_core::engine::distributed::meet::Common {
+    let common = fencepost_engine::distributed::meet::Common {
         models: told("CHILD_MODELS").expect("a number"),
         ..common(&team)
     };

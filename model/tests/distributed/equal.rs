@@ -3,12 +3,12 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
-use fencepost_core::engine::distributed::fingerprint::Width;
-use fencepost_core::engine::distributed::meet::Common;
-use fencepost_core::engine::distributed::settle::Explored;
-use fencepost_core::engine::distributed::team::{Shown, Task, Team, run};
-use fencepost_core::engine::distributed::{self};
-use fencepost_core::engine::limits::{Limits, Progress, StopReason};
+use fencepost_engine::distributed::fingerprint::Width;
+use fencepost_engine::distributed::meet::Common;
+use fencepost_engine::distributed::settle::Explored;
+use fencepost_engine::distributed::team::{Shown, Task, Team, run};
+use fencepost_engine::distributed::{self};
+use fencepost_engine::limits::{Limits, Progress, StopReason};
 use stateright::{Checker, Model};
 
 use crate::puzzle::Puzzle;

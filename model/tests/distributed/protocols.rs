@@ -7,9 +7,9 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use fencepost_core::engine::protocol::Tier;
-use fencepost_core::registry::{Entry, Registry};
+use fencepost_engine::protocol::Tier;
 use fencepost_model::testing::Matrix;
+use fencepost_registry::{Entry, Registry};
 use serde_json::Value;
 
 use crate::children::{Running, hosts_file};

@@ -4,8 +4,8 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
-use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::findings::Finding;
 
 use crate::answers::with_files;
 use crate::program::Folder;

@@ -3,10 +3,10 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use clap::Parser;
-use fencepost_core::engine::assertion::FailedAssertion;
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::path::Indices;
-use fencepost_core::engine::simulate::Random;
+use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::limits::Limits;
+use fencepost_engine::path::Indices;
+use fencepost_engine::simulate::Random;
 use fencepost_model::testing::{Program, run};
 
 use crate::program::Folder;

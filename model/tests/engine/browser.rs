@@ -5,7 +5,7 @@ use std::os::unix::fs::MetadataExt;
 use std::process::Command;
 use std::sync::Arc;
 
-use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_engine::limits::{Limits, Silent};
 use fencepost_model::testing::{listen, page};
 
 const CHROMIUM: &str = "chromium";

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::findings::Finding;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

@@ -1,13 +1,13 @@
 //! Tests that fencepost's cached search agrees with Stateright's, and that `audit` catches a wrong `Reads`
 //! implementation.
 
-use fencepost_core::engine::limits::{Limits, Silent, StopReason};
-use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::reads::{Hints, Reads, Scope};
-use fencepost_core::engine::state_space::StateSpace;
-use fencepost_core::engine::survey::Request;
-use fencepost_core::engine::world::{Action, ActionOf, Envelope};
-use fencepost_core::protocols::fencing::Fencing;
+use fencepost_engine::limits::{Limits, Silent, StopReason};
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::reads::{Hints, Reads, Scope};
+use fencepost_engine::state_space::StateSpace;
+use fencepost_engine::survey::Request;
+use fencepost_engine::world::{Action, ActionOf, Envelope};
+use fencepost_fencing::Fencing;
 use serde_json::Value;
 
 use crate::program::Folder;

@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use fencepost_core::engine::limits::{Limits, StopReason};
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::registry::Registry;
+use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::protocol::Walks;
 use fencepost_model::testing::Matrix;
 use fencepost_model::testing::check::{Answer, CheckError, Checked, Options, check};
+use fencepost_registry::Registry;
 
 use crate::toy::registry;
 

@@ -3,12 +3,15 @@
 use std::fs;
 use std::process::Command;
 
-use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::simulate::random_path;
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::protocols::{compaction, consumer, fencing, replication};
-use fencepost_core::registry::Registry;
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::simulate::random_path;
 use fencepost_model::render::show;
+use fencepost_registry::Registry;
+use fencepost_registry::findings::FINDINGS;
+use {
+    fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
+    fencepost_replication as replication,
+};
 
 use crate::answers::{with_files, words};
 use crate::questions::expect;

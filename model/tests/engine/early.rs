@@ -5,10 +5,10 @@ use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::effort::{self, Prices};
-use fencepost_core::engine::limits::{Limits, Silent, StopReason};
-use fencepost_core::engine::survey::{Request, Strategy};
-use fencepost_core::registry::Registry;
+use fencepost_engine::effort::{self, Prices};
+use fencepost_engine::limits::{Limits, Silent, StopReason};
+use fencepost_engine::survey::{Request, Strategy};
+use fencepost_registry::Registry;
 use serde_json::{Value, json};
 
 use crate::program::Folder;

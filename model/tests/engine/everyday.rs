@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::release::Release;
 use serde_json::{Value, json};
 
 use crate::program::Folder;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use fencepost_core::engine::limits::Limits;
-use fencepost_core::registry::Registry;
+use fencepost_engine::limits::Limits;
 use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::{Document, reader};
 use fencepost_model::testing::export::{self, ExportError, Options, Report};
 use fencepost_model::testing::export::{Prove, verify};
+use fencepost_registry::Registry;
 
 use crate::toy::registry;
 

@@ -2,14 +2,14 @@
 
 use std::fs;
 
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::release::fixes;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::simulate::Random;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Family, Fix};
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
+use fencepost_registry::release::fixes;
+use fencepost_registry::shipped::Shipped;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

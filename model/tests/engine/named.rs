@@ -6,9 +6,9 @@ use std::io::{BufRead, BufReader};
 use std::panic::catch_unwind;
 use std::process::Stdio;
 
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::Registry;
 use fencepost_fixtures::variants::history::release_table;
+use fencepost_registry::Registry;
+use fencepost_registry::findings::FINDINGS;
 
 use crate::answers::words;
 use crate::program::Folder;

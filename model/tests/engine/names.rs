@@ -1,8 +1,8 @@
 //! Tests of globs, name suggestions and property names.
 
-use fencepost_core::registry::config::Question;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::{Registry, UnknownName, matches};
+use fencepost_registry::config::Question;
+use fencepost_registry::names::Name;
+use fencepost_registry::{Registry, UnknownName, matches};
 
 #[test]
 fn a_glob_matches_a_whole_name_or_a_prefix_that_ends_at_a_slash() {

@@ -1,7 +1,7 @@
 //! Tests of parsing paths and following them in a model.
 
-use fencepost_core::engine::path::{Indices, PathError, walk};
-use fencepost_core::engine::world::World;
+use fencepost_engine::path::{Indices, PathError, walk};
+use fencepost_engine::world::World;
 
 use crate::toy::{Rule, Toy};
 

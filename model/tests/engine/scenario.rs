@@ -1,9 +1,9 @@
 //! A user's own steps and questions. `tests/browser` replays such steps on the reference.
 
-use fencepost_core::engine::limits::{Limits, Silent, StopReason};
-use fencepost_core::protocols::fencing::Fencing;
-use fencepost_core::protocols::replication::Replication;
-use fencepost_core::registry::Registry;
+use fencepost_engine::limits::{Limits, Silent, StopReason};
+use fencepost_fencing::Fencing;
+use fencepost_registry::Registry;
+use fencepost_replication::Replication;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

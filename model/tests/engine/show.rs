@@ -2,14 +2,14 @@
 
 use std::net::TcpListener;
 
-use fencepost_core::drawing::diagram;
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::path::{Indices, walk};
-use fencepost_core::engine::world::World;
-use fencepost_core::registry::ModelInstance;
+use fencepost_engine::drawing::diagram;
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::path::{Indices, walk};
+use fencepost_engine::world::World;
 use fencepost_model::render::show;
 use fencepost_model::testing::trace;
 use fencepost_model::testing::{ServeError, listen, page};
+use fencepost_registry::ModelInstance;
 
 use crate::toy::{Rule, Toy, registry};
 

@@ -4,15 +4,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::engine::limits::{Limits, Progress, StopReason};
-use fencepost_core::engine::simulate::Random;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::keys::text;
+use fencepost_engine::limits::{Limits, Progress, StopReason};
+use fencepost_engine::simulate::Random;
 use fencepost_fixtures::variants::history::release_table;
 use fencepost_model::testing::check::Options;
 use fencepost_model::testing::check::Watcher;
 use fencepost_model::testing::check::{Item, execute};
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 use serde_json::{Value, json};
 
 use crate::program::Folder;

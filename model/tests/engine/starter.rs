@@ -1,7 +1,7 @@
 //! The question file that a new user starts from guards something.
 
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::registry::Registry;
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_registry::Registry;
 use serde_json::{Value, json};
 
 use crate::program::Folder;

@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 use std::sync::atomic::Ordering;
 
-use fencepost_core::engine::limits::{Limits, Silent, StopReason};
-use fencepost_core::engine::parity::{self, compare};
-use fencepost_core::engine::protocol::Protocol;
-use fencepost_core::engine::runs::{Order, count, shortest};
-use fencepost_core::engine::search::{Number, Visit, search};
-use fencepost_core::engine::world::{World, WorldState};
+use fencepost_engine::limits::{Limits, Silent, StopReason};
+use fencepost_engine::parity::{self, compare};
+use fencepost_engine::protocol::Protocol;
+use fencepost_engine::runs::{Order, count, shortest};
+use fencepost_engine::search::{Number, Visit, search};
+use fencepost_engine::world::{World, WorldState};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out, model_timeout};
 use stateright::{Checker, Expectation, Model, Property};
 
@@ -106,7 +106,7 @@ fn the_counterexample_is_the_shortest_although_later_ones_are_in_the_same_block(
     let claim = &protocol.properties()[0];
     let found = shortest(&protocol, claim, &Limits::default(), &Silent);
     // Each of the two clients needs three steps: it sends a request, the request arrives, and the grant arrives.
-    assert_eq!(found.path.as_ref().map(fencepost_core::engine::path::Indices::steps), Some(6));
+    assert_eq!(found.path.as_ref().map(fencepost_engine::path::Indices::steps), Some(6));
 
     // With a second property, Stateright finishes its block of states and reports the last violation in it.
     let mut world = World::new(protocol.clone());

@@ -9,8 +9,8 @@ mod rules;
 
 use std::sync::LazyLock;
 
-use fencepost_core::engine::comparison::{Graph, Harmful, compare};
-use fencepost_core::registry::Registry;
+use fencepost_engine::comparison::{Graph, Harmful, compare};
+use fencepost_registry::Registry;
 
 use self::bounds::{Bounds, Size};
 use self::rules::Fix;

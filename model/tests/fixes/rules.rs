@@ -1,8 +1,8 @@
 //! The fixes that have a rule.
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::findings::Finding;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::keys::text;
+use fencepost_registry::config::Question;
+use fencepost_registry::findings::Finding;
 
 use crate::{MODELS, REGISTRY};
 

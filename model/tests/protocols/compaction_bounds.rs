@@ -1,16 +1,16 @@
 //! Combinations of bounds that no named configuration has.
 
-use fencepost_core::engine::protocol::{Exported as _, Protocol as _};
-use fencepost_core::engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_core::harness::compaction::configurations::{FIXED, rules};
-use fencepost_core::protocols::compaction::Compaction;
-use fencepost_core::protocols::compaction::Setting;
-use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
-use fencepost_core::protocols::compaction::labels::Labels;
-use fencepost_core::protocols::compaction::message::{Msg, Timer};
-use fencepost_core::protocols::compaction::mutant::Mutant;
-use fencepost_core::protocols::compaction::recovery::Moment;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_compaction::Compaction;
+use fencepost_compaction::Setting;
+use fencepost_compaction::bounds::{Bounds, Isolation};
+use fencepost_compaction::harness::configurations::{FIXED, rules};
+use fencepost_compaction::labels::Labels;
+use fencepost_compaction::message::{Msg, Timer};
+use fencepost_compaction::mutant::Mutant;
+use fencepost_compaction::recovery::Moment;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Exported as _, Protocol as _};
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::traces;

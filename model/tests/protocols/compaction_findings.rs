@@ -3,13 +3,13 @@
 //! The tests check the first dirty offset, the first uncleanable offset, the offset cleaned to, and the remaining
 //! records.
 
-use fencepost_core::harness::compaction::display::text as words;
-use fencepost_core::protocols::compaction::Setting;
-use fencepost_core::protocols::compaction::batch::NONE;
-use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
-use fencepost_core::protocols::compaction::broker::Broker;
-use fencepost_core::protocols::compaction::labels::Labels;
-use fencepost_core::protocols::compaction::message::{Msg, Timer};
+use fencepost_compaction::Setting;
+use fencepost_compaction::batch::NONE;
+use fencepost_compaction::bounds::{Bounds, Isolation};
+use fencepost_compaction::broker::Broker;
+use fencepost_compaction::harness::display::text as words;
+use fencepost_compaction::labels::Labels;
+use fencepost_compaction::message::{Msg, Timer};
 
 struct Log {
     setting: Setting,

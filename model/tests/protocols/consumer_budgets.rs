@@ -1,9 +1,9 @@
 //! Tests that each bound of the consumer model really limits the kind of event that it is named after.
 
-use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::world::{Action, World};
-use fencepost_core::protocols::consumer::Consumer;
-use fencepost_core::protocols::consumer::message::{CONSUMER, Heard, Timer};
+use fencepost_consumer::Consumer;
+use fencepost_consumer::message::{CONSUMER, Heard, Timer};
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::world::{Action, World};
 use stateright::Model;
 
 #[test]

@@ -1,10 +1,10 @@
 //! Tests combinations of consumer bounds that no registered configuration has. Each scripted run of the model must give
 //! the steps of a trace in `fixtures/written`, which fencepost's reference implementation also replays.
 
-use fencepost_core::engine::protocol::Exported;
-use fencepost_core::engine::world::World;
-use fencepost_core::protocols::consumer::bounds::{Bounds, Commits, Start};
-use fencepost_core::protocols::consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
+use fencepost_consumer::bounds::{Bounds, Commits, Start};
+use fencepost_consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
+use fencepost_engine::protocol::Exported;
+use fencepost_engine::world::World;
 use fencepost_fixtures::trace::Trace;
 use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::{Document, corpus};

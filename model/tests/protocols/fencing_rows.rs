@@ -1,11 +1,11 @@
 //! Tests that `export` writes a trace for every violation that the expected results in `model/matrix` list for fencing.
 
-use fencepost_core::engine::protocol::{Aim, Catalogue as _};
-use fencepost_core::harness::fencing::configurations::FIXED;
-use fencepost_core::harness::fencing::configurations::rules;
-use fencepost_core::protocols::fencing::Fencing;
-use fencepost_core::protocols::fencing::mutant::Mutant;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Aim, Catalogue as _};
+use fencepost_fencing::Fencing;
+use fencepost_fencing::harness::configurations::FIXED;
+use fencepost_fencing::harness::configurations::rules;
+use fencepost_fencing::mutant::Mutant;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::traces::fencing::meets;

@@ -1,8 +1,8 @@
 //! Tests that `FINDINGS`, the list of known Kafka bugs, agrees with the model and with `model/matrix`.
 
-use fencepost_core::engine::path::Indices;
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::Registry;
+use fencepost_engine::path::Indices;
+use fencepost_registry::Registry;
+use fencepost_registry::findings::FINDINGS;
 
 #[test]
 fn each_stored_path_is_a_shortest_counterexample() {

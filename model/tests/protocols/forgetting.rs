@@ -3,12 +3,12 @@
 
 use std::sync::LazyLock;
 
-use fencepost_core::engine::flags::ones;
-use fencepost_core::engine::keys::text;
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::survey::{Request, SearchResult, Strategy};
-use fencepost_core::registry::config::{Question, ResolvedConfig};
-use fencepost_core::registry::{ModelInstance, Registry};
+use fencepost_engine::flags::ones;
+use fencepost_engine::keys::text;
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::survey::{Request, SearchResult, Strategy};
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::{ModelInstance, Registry};
 use proptest::prelude::{ProptestConfig, any, prop, proptest};
 use proptest::sample::Index;
 

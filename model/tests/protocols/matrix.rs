@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use fencepost_core::registry::Registry;
 use fencepost_model::testing::Matrix;
+use fencepost_registry::Registry;
 
 pub(crate) fn matrix(protocol: &str) -> Matrix {
     Matrix::read(Path::new("matrix"), protocol).expect("a matrix")
@@ -116,7 +116,7 @@ fn every_property_holds_in_one_configuration_and_fails_in_another_or_for_a_corru
     let mut gaps = Vec::new();
     for entry in Registry::shipped().protocols.iter().filter(|entry| !entry.name.starts_with("tla-parity")) {
         let rows = matrix(entry.name).rows;
-        let corruptions = std::fs::read_to_string(format!("core/src/harness/{}/corruptions.rs", entry.name));
+        let corruptions = std::fs::read_to_string(format!("{}/src/harness/corruptions.rs", entry.name));
         let (corruptions, instance) = (corruptions.expect("each model has its corruptions"), &entry.instances[0]);
         for property in instance.properties() {
             let (id, name) = (property.id.to_owned(), instance.property_name(property.id));

@@ -1,8 +1,11 @@
 //! Each protocol under a variant and bounds, without a mutant.
 
-use fencepost_core::harness;
-use fencepost_core::protocols::shared::bugs::Bugs;
-use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+use fencepost_engine::harness;
+use fencepost_engine::parts::bugs::Bugs;
+use {
+    fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
+    fencepost_replication as replication,
+};
 
 pub(crate) fn fencing(variant: &str, bounds: fencing::bounds::Bounds) -> fencing::Fencing {
     let rules = harness::fencing::configurations::rules(variant).expect("a variant");

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_core::engine::protocol::{Catalogue, Configuration};
-use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+use fencepost_engine::protocol::{Catalogue, Configuration};
 use strum::VariantArray as _;
+use {
+    fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
+    fencepost_replication as replication,
+};
 
 /// Returns the mutants (planted bugs) that violate a property which holds for the same variant and bounds without the
 /// mutant. `split` returns a configuration's mutant, if any, and its remaining settings.
@@ -122,7 +125,7 @@ fn each_property_of_tiered_storage_has_a_mutant() {
 
 #[test]
 fn a_mutant_of_tiered_storage_stays_planted_in_other_bounds() {
-    let registry = fencepost_core::registry::Registry::shipped();
+    let registry = fencepost_registry::Registry::shipped();
     let bootstrap_ends_in_isr = "0/1/0/0/0/0".parse().expect("a path");
     let is_violated = |design: &str| {
         let instance = registry.resolve(&format!("tiering/{design}/general:outside=1:uploaded=1")).expect("a name");

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use fencepost_core::registry::Registry;
+use fencepost_registry::Registry;
 use syn::buffer::{Cursor, TokenBuffer};
 use syn::visit::{self, Visit};
 use syn::{Expr, Ident, Member};
@@ -142,7 +142,11 @@ impl Visit<'_> for Fields {
 
 /// Returns the name and the text of each file below a model's folder.
 fn sources(name: &str) -> Vec<(String, String)> {
-    let path = Path::new("core/src/protocols").join(name);
+    let (model, below) = name.split_once('/').unwrap_or((name, ""));
+    if below == "harness" {
+        return Vec::new();
+    }
+    let path = Path::new(model).join("src").join(below);
     match path.read_dir() {
         Ok(entries) => entries
             .flat_map(|entry| sources(&format!("{name}/{}", entry.expect("an entry").file_name().display())))

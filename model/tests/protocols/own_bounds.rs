@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use fencepost_core::engine::protocol::Protocol;
-use fencepost_core::engine::world::{Action, Envelope, World, WorldState};
-use fencepost_core::protocols::consumer::Consumer;
-use fencepost_core::protocols::consumer::bounds::{Bounds as ConsumerBounds, Start};
-use fencepost_core::protocols::consumer::message::{Fetched, Msg as ConsumerMsg, Refusal, Spec, Target};
-use fencepost_core::protocols::fencing::Fencing;
-use fencepost_core::protocols::fencing::bounds::Bounds as FencingBounds;
-use fencepost_core::protocols::fencing::coordinator::Member;
-use fencepost_core::protocols::fencing::message::Timer;
-use fencepost_core::protocols::fencing::partitions::Topics;
+use fencepost_consumer::Consumer;
+use fencepost_consumer::bounds::{Bounds as ConsumerBounds, Start};
+use fencepost_consumer::message::{Fetched, Msg as ConsumerMsg, Refusal, Spec, Target};
+use fencepost_engine::parts::partitions::Topics;
+use fencepost_engine::protocol::Protocol;
+use fencepost_engine::world::{Action, Envelope, World, WorldState};
+use fencepost_fencing::Fencing;
+use fencepost_fencing::bounds::Bounds as FencingBounds;
+use fencepost_fencing::coordinator::Member;
+use fencepost_fencing::message::Timer;
 use stateright::Model;
 
 use crate::models;

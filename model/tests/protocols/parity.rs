@@ -2,18 +2,18 @@
 
 use std::collections::HashSet;
 
-use fencepost_core::engine::actors::actor_model;
-use fencepost_core::engine::parity::compare_path;
-use fencepost_core::engine::protocol::{Catalogue, Protocol};
-use fencepost_core::engine::simulate::random_path;
-use fencepost_core::engine::world::{Envelope, World};
-use fencepost_core::harness::replication::configurations::KAFKA;
-use fencepost_core::protocols::replication::Replication;
-use fencepost_core::protocols::replication::actors::Actors;
-use fencepost_core::protocols::replication::bounds::{Bounds, Metadata};
-use fencepost_core::protocols::replication::message::Msg;
-use fencepost_core::protocols::{compaction, consumer, fencing};
+use fencepost_engine::actors::actor_model;
+use fencepost_engine::parity::compare_path;
+use fencepost_engine::protocol::{Catalogue, Protocol};
+use fencepost_engine::simulate::random_path;
+use fencepost_engine::world::{Envelope, World};
+use fencepost_replication::Replication;
+use fencepost_replication::actors::Actors;
+use fencepost_replication::bounds::{Bounds, Metadata};
+use fencepost_replication::harness::configurations::KAFKA;
+use fencepost_replication::message::Msg;
 use stateright::{Checker, Expectation, Model, Property};
+use {fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing};
 
 fn counts<M: Model>(checker: &impl Checker<M>) -> [usize; 3] {
     [checker.unique_state_count(), checker.state_count(), checker.max_depth()]

@@ -4,12 +4,12 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::LazyLock;
 
-use fencepost_core::engine::keys::{About, text};
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::protocol::Walks;
-use fencepost_core::engine::runs::Order;
-use fencepost_core::registry::Registry;
-use fencepost_core::registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_engine::keys::{About, text};
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::protocol::Walks;
+use fencepost_engine::runs::Order;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use serde_json::Value;

@@ -1,18 +1,18 @@
 //! Cases of replication that only arise outside the named bounds.
 
-use fencepost_core::engine::world::{Action, World};
-use fencepost_core::protocols::replication::Replication;
-use fencepost_core::protocols::replication::Setting;
-use fencepost_core::protocols::replication::bounds::{Bounds, Start};
-use fencepost_core::protocols::replication::broker::Broker;
-use fencepost_core::protocols::replication::controller::Controller;
-use fencepost_core::protocols::replication::log::{Log, Record, UNDEFINED};
-use fencepost_core::protocols::replication::message::{Msg, Sent, Timer};
-use fencepost_core::protocols::replication::mutant::Mutant;
-use fencepost_core::protocols::replication::step::Input;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::replication::{Acks, Operation, Setup};
 use fencepost_model::traces::replication::steps::Rendering;
+use fencepost_replication::Replication;
+use fencepost_replication::Setting;
+use fencepost_replication::bounds::{Bounds, Start};
+use fencepost_replication::broker::Broker;
+use fencepost_replication::controller::Controller;
+use fencepost_replication::log::{Log, Record, UNDEFINED};
+use fencepost_replication::message::{Msg, Sent, Timer};
+use fencepost_replication::mutant::Mutant;
+use fencepost_replication::step::Input;
 
 use crate::models::replication;
 

@@ -1,14 +1,14 @@
 //! Step-by-step tests of future replicas and of truncation inside a batch (`docs/protocols/replication.md` 2.8, 2.10).
 
-use fencepost_core::engine::world::{Action, World, WorldState};
-use fencepost_core::harness::replication::configurations::FIXED;
-use fencepost_core::protocols::replication::Replication;
-use fencepost_core::protocols::replication::bounds::{Bounds, Start};
-use fencepost_core::protocols::replication::broker::Broker;
-use fencepost_core::protocols::replication::future_replica::Disk;
-use fencepost_core::protocols::replication::log::{Epoch, Log, Offset, Record};
-use fencepost_core::protocols::replication::message::{Election, Timer};
-use fencepost_core::protocols::replication::replica_state::Phase;
+use fencepost_engine::world::{Action, World, WorldState};
+use fencepost_replication::Replication;
+use fencepost_replication::bounds::{Bounds, Start};
+use fencepost_replication::broker::Broker;
+use fencepost_replication::future_replica::Disk;
+use fencepost_replication::harness::configurations::FIXED;
+use fencepost_replication::log::{Epoch, Log, Offset, Record};
+use fencepost_replication::message::{Election, Timer};
+use fencepost_replication::replica_state::Phase;
 use stateright::Model;
 
 const B: u8 = 1;
@@ -30,7 +30,7 @@ impl Cluster {
         &self.state.actors.all[usize::from(id)]
     }
 
-    fn take(&mut self, action: Action<fencepost_core::protocols::replication::message::Msg, Timer>) {
+    fn take(&mut self, action: Action<fencepost_replication::message::Msg, Timer>) {
         let mut enabled = Vec::new();
         self.world.actions(&self.state, &mut enabled);
         assert!(enabled.contains(&action), "{action:?} is not among {enabled:?}");

@@ -1,8 +1,8 @@
 //! Tests the model's leader epoch cache with the cases of Kafka's `LeaderEpochFileCacheTest`, listed in
 //! `docs/protocols/replication.md` 1.3.
 
-use fencepost_core::protocols::replication::epochs::{EpochEnd, Epochs};
-use fencepost_core::protocols::replication::labels::Labels;
+use fencepost_replication::epochs::{EpochEnd, Epochs};
+use fencepost_replication::labels::Labels;
 
 type Entry = (i8, i8);
 type Entries = &'static [Entry];

@@ -3,10 +3,13 @@
 use std::collections::HashMap;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_core::engine::protocol::{Catalogue, Protocol};
-use fencepost_core::engine::world::{Action, World};
-use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+use fencepost_engine::protocol::{Catalogue, Protocol};
+use fencepost_engine::world::{Action, World};
 use stateright::Model;
+use {
+    fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
+    fencepost_replication as replication,
+};
 
 use crate::models;
 
@@ -23,19 +26,19 @@ fn the_same_timer_at_two_actors_leads_to_two_states() {
     }
     let bounds = fencing::bounds::Bounds::BASE;
     check(
-        models::fencing(fencepost_core::harness::fencing::configurations::FIXED, bounds),
+        models::fencing(fencepost_fencing::harness::configurations::FIXED, bounds),
         fencing::message::Timer::Heartbeat,
         [1, 2],
     );
     let bounds = compaction::bounds::Bounds { replicas: 2, follower_cleans: true, ..compaction::bounds::Bounds::BASE };
     check(
-        models::compaction(fencepost_core::harness::compaction::configurations::FIXED, bounds),
+        models::compaction(fencepost_compaction::harness::configurations::FIXED, bounds),
         compaction::message::Timer::Tick,
         [0, 1],
     );
     let bounds = replication::bounds::Bounds::THREE;
     check(
-        models::replication(fencepost_core::harness::replication::configurations::FIXED, bounds),
+        models::replication(fencepost_replication::harness::configurations::FIXED, bounds),
         replication::message::Timer::Poll,
         [1, 2],
     );
@@ -60,7 +63,7 @@ fn assert_distinct_hashes<P: Protocol>(protocol: P, depth: usize) {
 fn replication_states_hash_differently() {
     use replication::bounds::Bounds;
     let bounds = Bounds { chosen: 1, crashes: [1; 4], fails: [1; 4], shrinks: 1, ..Bounds::BASE };
-    assert_distinct_hashes(models::replication(fencepost_core::harness::replication::configurations::FIXED, bounds), 7);
+    assert_distinct_hashes(models::replication(fencepost_replication::harness::configurations::FIXED, bounds), 7);
 }
 
 #[test]

@@ -7,17 +7,17 @@
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::runs::Order;
-use fencepost_core::engine::search::{Number, Visit, search};
-use fencepost_core::engine::world::{World, WorldState};
-use fencepost_core::protocols::tla::async_isr::AsyncIsr;
-use fencepost_core::protocols::tla::state::{Id, ROOM, Record, Replica, State};
-use fencepost_core::protocols::tla::variants::Replication;
-use fencepost_core::protocols::tla::{Module, Tla};
-use fencepost_core::registry::Registry;
+use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::runs::Order;
+use fencepost_engine::search::{Number, Visit, search};
+use fencepost_engine::world::{World, WorldState};
 use fencepost_model::testing::Row;
+use fencepost_registry::Registry;
+use fencepost_tla::async_isr::AsyncIsr;
+use fencepost_tla::state::{Id, ROOM, Record, Replica, State};
+use fencepost_tla::variants::Replication;
+use fencepost_tla::{Module, Tla};
 
 /// The result of an exhaustive search: the configuration, distinct states, generated states, and depth in states.
 type Counted = (&'static str, u64, u64, u64);

@@ -1,12 +1,12 @@
 //! Tests the models against the traces in `fixtures/written` that settled a disagreement between a model and
 //! fencepost's reference implementation.
 
-use fencepost_core::harness::compaction;
-use fencepost_core::protocols::shared::bugs::Bugs;
-use fencepost_core::registry::Registry;
+use fencepost_compaction::harness;
+use fencepost_engine::parts::bugs::Bugs;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::traces;
+use fencepost_registry::Registry;
 
 fn trace(id: &str) -> Document {
     corpus::find(id).expect("a trace of the corpus")

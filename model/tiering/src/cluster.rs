@@ -13,7 +13,7 @@ use super::monitor::GhostState;
 use super::remote::{Remote, SegmentIds, State, Update};
 use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
-use crate::engine::copying::clone_by_field;
+use fencepost_engine::copying::clone_by_field;
 
 pub type Broker = u8;
 

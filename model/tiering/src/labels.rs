@@ -1,6 +1,6 @@
 //! Coverage labels: one for each branch of the brokers' decisions.
 
-use crate::protocols::shared::label_set::LabelSet;
+use fencepost_engine::parts::label_set::LabelSet;
 
 #[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[enumset(no_ops)]

@@ -17,6 +17,9 @@
 //!
 //! Read [`steps`] and [`cluster`] first, then the files above, then [`violations`].
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
+
 pub mod cluster;
 pub(crate) mod copy;
 pub mod epochs;
@@ -35,8 +38,53 @@ pub mod steps;
 pub(crate) mod unclean;
 pub mod violations;
 
+#[doc(hidden)]
+pub mod harness;
+
+use std::borrow::Cow;
+
+use fencepost_engine::events::Events;
+use stateright::actor::{Actor, Id, Out};
+
+use self::cluster::Cluster;
 use self::setting::Setting;
-use super::shared::one_actor::OneActor;
+use self::steps::Step;
 
 /// The model of tiered storage for one configuration.
-pub type Tiering = OneActor<Setting>;
+#[derive(Clone, Debug)]
+pub struct Tiering {
+    pub variant: &'static str,
+    node: Node,
+    events: Events<Self>,
+}
+
+impl Tiering {
+    fn new(variant: &'static str, setting: Setting) -> Self {
+        Self { variant, node: Node(setting), events: Events::new() }
+    }
+
+    #[must_use]
+    pub fn setting(&self) -> &Setting {
+        &self.node.0
+    }
+}
+
+/// The only actor, which holds all brokers. Each step is one of its timers.
+#[derive(Clone, Debug)]
+pub struct Node(Setting);
+
+impl Actor for Node {
+    type Msg = ();
+    type Timer = Step;
+    type State = Cluster;
+    type Random = ();
+    type Storage = ();
+
+    fn on_start(&self, _: Id, _: &Option<()>, _: &mut Out<Self>) -> Cluster {
+        Cluster::new(&self.0)
+    }
+
+    fn on_timeout(&self, _: Id, cluster: &mut Cow<'_, Cluster>, step: &Step, _: &mut Out<Self>) {
+        cluster.to_mut().take(&self.0, *step);
+    }
+}

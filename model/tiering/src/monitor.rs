@@ -31,7 +31,7 @@ impl Cluster {
         history.observe_input(self, step, setting);
         self.handle(step, &mut context);
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&before, &step, &mut (), self);
+        fencepost_unit_tests::corruption::apply(&before, &step, &mut (), self);
         history.observe_output(self.leader_log(), setting.bounds.retention_size);
         self.history = history;
         context.labels

@@ -9,7 +9,7 @@ use super::violations::{
     exposed_abort, missing_upload, overdue_segment, stuck_follower, unacknowledged_record, unjustified_start,
     unreadable_record, unreadable_start, wrong_epoch, wrong_isolation, wrong_producer_state, wrong_record,
 };
-use crate::engine::protocol::Claim;
+use fencepost_engine::protocol::Claim;
 
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("T1", "committed-record-readable"),

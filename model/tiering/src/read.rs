@@ -39,7 +39,7 @@ pub fn fetch(log: &Log, view: &View<'_>, offset: Offset, isolation: Isolation, s
         }
     }
     #[cfg(test)]
-    crate::protocols::shared::corruption::apply(log, &(offset, isolation), &mut response, &mut log.clone());
+    fencepost_unit_tests::corruption::apply(log, &(offset, isolation), &mut response, &mut log.clone());
     response
 }
 

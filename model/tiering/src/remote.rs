@@ -14,7 +14,7 @@ use super::epochs::{Epoch, Epochs, MOST_EPOCHS, Offset};
 use super::labels::Label;
 use super::log::{Aborts, Records};
 use super::setting::{Bounds, Context, Mutant, Setting};
-use crate::engine::copying::clone_by_field;
+use fencepost_engine::copying::clone_by_field;
 
 /// The segments are numbered in the order in which their copies started.
 pub(crate) type SegmentId = u8;

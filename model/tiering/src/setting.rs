@@ -8,7 +8,7 @@ use strum::{Display, EnumMessage, VariantArray};
 
 use super::labels::{Label, Labels};
 use super::steps::Step;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {

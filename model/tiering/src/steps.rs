@@ -8,7 +8,7 @@ use super::epochs::Offset;
 use super::fetch::Stage;
 use super::log::replay;
 use super::setting::Setting;
-use crate::protocols::shared::one_actor::push_if;
+use fencepost_engine::parts::one_actor::push_if;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Step {

@@ -15,8 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::display::{CONTROLLER, lanes, list};
 use super::module::{Module, Tla};
 use super::state::{Id, Ids, ROOM};
-use crate::engine::protocol::{Claim, Configuration, Tier};
-use crate::engine::scene::{Harm, Scene};
+use fencepost_engine::protocol::{Claim, Configuration, Tier};
+use fencepost_engine::scene::{Harm, Scene};
 
 /// The fixed leader. The replicas are symmetric, so the choice does not matter.
 const LEADER: Id = Id(0);

@@ -7,7 +7,7 @@ use std::fmt;
 use super::base::presumes_leadership;
 use super::state::{Id, Ids, Record, Replica, State};
 use super::variants::{Disjunct, Reason, Step};
-use crate::engine::scene::{Harm, Scene};
+use fencepost_engine::scene::{Harm, Scene};
 
 pub(super) const CONTROLLER: &str = "controller";
 

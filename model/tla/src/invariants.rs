@@ -12,8 +12,8 @@ use super::base::presumes_leadership;
 use super::module::Tla;
 use super::state::{Id, Ids, ROOM, Request, State};
 use super::variants::Replication;
-use crate::engine::protocol::Claim;
-use crate::engine::world::{World, WorldState};
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::{World, WorldState};
 
 type At<'a> = (&'a World<Tla<Replication>>, &'a WorldState<Tla<Replication>>);
 

@@ -12,7 +12,7 @@
 //! | [`invariants`] | the base module's invariants, and corrected forms of those that cannot hold |
 //! | [`async_isr`] | `AsyncIsr` |
 //! | [`state`] | the variables, packed into bits |
-//! | [`module`] | the adapter that runs a module under [`World`](crate::engine::world::World) |
+//! | [`module`] | the adapter that runs a module under [`World`](fencepost_engine::world::World) |
 //! | [`display`] | steps and states as text |
 //! | `harness::tla` | the constants that `check` runs |
 //!
@@ -39,6 +39,9 @@
 //!   unreachable, because the leader is quantified over the replicas, so the ports omit it.
 //! - Fairness is not modelled, because no property of the modules depends on it.
 
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+#![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
+
 pub mod async_isr;
 pub mod base;
 pub mod display;
@@ -46,5 +49,8 @@ pub mod invariants;
 pub mod module;
 pub mod state;
 pub mod variants;
+
+#[doc(hidden)]
+pub mod harness;
 
 pub use module::{Module, Tla};

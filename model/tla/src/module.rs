@@ -13,9 +13,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
-use crate::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene, last_step};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene, last_step};
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 /// A TLA+ module with its constants.
 pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {

@@ -5,15 +5,15 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// Changes a step, given the actor's state before it, the input, the output and the state after it.
-pub(crate) type Corrupt<S, I, O> = fn(&S, &I, &mut O, &mut S);
+pub type Corrupt<S, I, O> = fn(&S, &I, &mut O, &mut S);
 
 thread_local! {
-    pub(crate) static ACTIVE: RefCell<Option<Rc<dyn Any>>> = const { RefCell::new(None) };
-    pub(crate) static HAS_OCCURRED: Cell<bool> = const { Cell::new(false) };
+    pub static ACTIVE: RefCell<Option<Rc<dyn Any>>> = const { RefCell::new(None) };
+    pub static HAS_OCCURRED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Applies this thread's corruption, if it has one for steps of these types.
-pub(crate) fn apply<S, I: 'static, O>(before: &S, input: &I, output: &mut O, after: &mut S)
+pub fn apply<S, I: 'static, O>(before: &S, input: &I, output: &mut O, after: &mut S)
 where
     S: Clone + PartialEq + 'static,
     O: Clone + PartialEq + 'static,

@@ -11,14 +11,14 @@ use stateright::Model;
 use strum::VariantArray;
 
 use super::tunable::Tunable;
-use crate::engine::protocol::Claim;
-use crate::engine::world::World;
-use crate::protocols::shared::corruption::{ACTIVE, Corrupt, HAS_OCCURRED};
-use crate::registry::config::{Question, configure};
+use crate::corruption::{ACTIVE, Corrupt, HAS_OCCURRED};
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::World;
+use fencepost_registry::config::{Question, configure};
 
 /// A way in which an output can be wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
-pub(crate) enum Kind {
+pub enum Kind {
     SuccessForError,
     ErrorForSuccess,
     ShiftedNumber,
@@ -27,7 +27,7 @@ pub(crate) enum Kind {
     DiscardedEffect,
 }
 
-pub(crate) enum Case<S, I, O> {
+pub enum Case<S, I, O> {
     /// The corruption violates the property with this name, which holds without it.
     Violates(Kind, &'static str, Corrupt<S, I, O>),
     /// The corruption occurs, and violates no property for this reason.
@@ -40,7 +40,7 @@ pub(crate) enum Case<S, I, O> {
 ///
 /// # Panics
 /// If a kind has no case, a case has another result than it states, or the uncorrupted configuration has a violation.
-pub(crate) fn check<P: Tunable, S: 'static, I: 'static, O: 'static>(configuration: &str, cases: &[Case<S, I, O>]) {
+pub fn check<P: Tunable, S: 'static, I: 'static, O: 'static>(configuration: &str, cases: &[Case<S, I, O>]) {
     let config = Question::parse(configuration).and_then(|question| configure::<P>(&question));
     let world = World::new(config.expect("the configuration is valid").instance.protocol);
     assert_eq!(violations(&world, None), BTreeSet::new(), "the control {configuration} fails");

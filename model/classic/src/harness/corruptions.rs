@@ -1,15 +1,15 @@
 //! Corrupts each response in turn, and requires that a property notices.
 
-use crate::harness::shared::corruptions::Case::{self, Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Classic;
+use crate::consumer::Consumer;
+use crate::coordinator::{Coordinator, Effects, Input, Phase};
+use crate::message::{Error, Event, Members, Request, Response};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_unit_tests::corruptions::Case::{self, Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::harness::shared::corruptions::check;
-use crate::protocols::classic::Classic;
-use crate::protocols::classic::consumer::Consumer;
-use crate::protocols::classic::coordinator::{Coordinator, Effects, Input, Phase};
-use crate::protocols::classic::message::{Error, Event, Members, Request, Response};
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_unit_tests::corruptions::check;
 
 fn at_coordinator(bounds: &str, cases: &[Case<Coordinator, Input, Effects>]) {
     check::<Classic, _, _, _>(&format!("classic/fixed/general:{bounds}"), cases);

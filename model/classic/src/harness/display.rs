@@ -2,17 +2,17 @@
 
 use std::fmt;
 
-use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::scene::{self, Harm, Scene, last_step, when};
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::classic::consumer::{Consumer, Status};
-use crate::protocols::classic::coordinator::{Coordinator, Input, Phase};
-use crate::protocols::classic::message::{Choice, Event, MemberId, Request, Timer};
-use crate::protocols::classic::monitor::judge;
-use crate::protocols::classic::properties::{CLAIMS, commit_in, commit_of, consumers, double_owners, group};
-use crate::protocols::classic::words::{kind, message, origin, owners, words};
-use crate::protocols::classic::{Classic, input_of};
-use crate::protocols::fencing::partitions::Partitions;
+use crate::consumer::{Consumer, Status};
+use crate::coordinator::{Coordinator, Input, Phase};
+use crate::message::{Choice, Event, MemberId, Request, Timer};
+use crate::monitor::judge;
+use crate::properties::{CLAIMS, commit_in, commit_of, consumers, double_owners, group};
+use crate::words::{kind, message, origin, owners, words};
+use crate::{Classic, input_of};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::protocol::{Protocol, Walk};
+use fencepost_engine::scene::{self, Harm, Scene, last_step, when};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 const OFFSETS: &str = "offsets";
 

@@ -1,11 +1,11 @@
 //! The faults of a classic group.
 
-use crate::engine::events::{Eventful, Fault, Marks};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::classic::labels::Label;
-use crate::protocols::classic::message::{self, Choice, Msg, Request, Timer};
-use crate::protocols::classic::{Classic, State};
+use crate::labels::Label;
+use crate::message::{self, Choice, Msg, Request, Timer};
+use crate::{Classic, State};
+use fencepost_engine::events::{Eventful, Fault, Marks};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

@@ -1,15 +1,15 @@
 //! The paths that become traces: each way in which a commit can arrive, and each mutant's counterexample.
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::harness::classic::configurations::{KAFKA, scenarios};
-use crate::harness::shared::goal_list::parsed;
-use crate::protocols::classic::labels::Label::{
+use crate::harness::configurations::{KAFKA, scenarios};
+use crate::labels::Label::{
     self, Accepted, FencedInstance, FetchUnstable, ForUnownedPartition, FromOwner, FromZombie, GenerationStarts,
     Heartbeat, Join, Leave, MarkerAborts, MarkerCommits, MarkerKeepsLaterCommit, OldGeneration, PlainCommit,
     RebalanceTimeout, Rebalancing, SessionTimeout, StaticMemberReplaced, StaticMemberStays, Sync, TransactionalCommit,
     UnknownInstance, UnknownMember, WaitingRequestFails, WhileCompleting, WhileEmpty, WhilePreparing, WhileStable,
 };
-use crate::protocols::classic::setting::Mutant;
+use crate::setting::Mutant;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::protocol::{Aim, Goal};
 
 /// The end of a trace's id, the name of its bounds, the labels of its last step, and its title.
 type Row = (&'static str, &'static str, &'static [Label], &'static str);

@@ -5,18 +5,18 @@ use std::fmt;
 use strum::VariantNames;
 
 use super::display;
-use crate::engine::events::Events;
-use crate::engine::outcome::Role;
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::reads::{Hints, Reads, Scope};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{ActionOf, Envelope, World, WorldState};
-use crate::protocols::classic::consumer::Consumer;
-use crate::protocols::classic::labels::Label;
-use crate::protocols::classic::message::{Choice, Commit, MemberId, Msg, Timer};
-use crate::protocols::classic::properties::{self, commit_in, group};
-use crate::protocols::classic::{Classic, Node, State, input_of, monitor};
-use crate::protocols::fencing::partitions::Partitions;
+use crate::consumer::Consumer;
+use crate::labels::Label;
+use crate::message::{Choice, Commit, MemberId, Msg, Timer};
+use crate::properties::{self, commit_in, group};
+use crate::{Classic, Node, State, input_of, monitor};
+use fencepost_engine::events::Events;
+use fencepost_engine::outcome::Role;
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::reads::{Hints, Reads, Scope};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::world::{ActionOf, Envelope, World, WorldState};
 
 impl Protocol for Classic {
     type Msg = Msg;
@@ -122,7 +122,7 @@ impl Protocol for Classic {
     }
 
     fn describe_message(&self, msg: &Msg) -> String {
-        crate::protocols::classic::words::message(*msg)
+        crate::words::message(*msg)
     }
 
     fn scene(&self, walk: &Walk<Self>) -> Scene {

@@ -4,11 +4,11 @@
 //! and to the responses.
 
 use super::Step;
-use crate::protocols::classic::coordinator::{Coordinator, Input, Member, Phase};
-use crate::protocols::classic::message::{Error, Event, MemberId, Msg, Request, Response, Roster};
-use crate::protocols::classic::properties::{ANSWERED, REBALANCED};
-use crate::protocols::classic::words::message;
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::coordinator::{Coordinator, Input, Member, Phase};
+use crate::message::{Error, Event, MemberId, Msg, Request, Response, Roster};
+use crate::properties::{ANSWERED, REBALANCED};
+use crate::words::message;
+use fencepost_engine::parts::breaches::{Breaches, require};
 
 /// The kind of a request that a member waits for.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -12,9 +12,9 @@ use super::properties::{FOLLOWED, UNCHANGED, step_violations};
 use super::setting::Setting;
 use super::words::words;
 use super::{Classic, State, input_of};
-use crate::engine::world::{Action, ActionOf, Envelope, WorldState};
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::shared::breaches::{Breaches, require};
+use fencepost_engine::parts::breaches::{Breaches, require};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::world::{Action, ActionOf, Envelope, WorldState};
 
 /// One step of the coordinator.
 struct Step<'a> {

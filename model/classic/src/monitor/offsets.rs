@@ -3,12 +3,12 @@
 use smallvec::SmallVec;
 
 use super::Step;
-use crate::protocols::classic::coordinator::{Coordinator, Input};
-use crate::protocols::classic::message::{Event, Request};
-use crate::protocols::classic::properties::{FETCHED, STORED, commit_of};
-use crate::protocols::classic::words::words;
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::coordinator::{Coordinator, Input};
+use crate::message::{Event, Request};
+use crate::properties::{FETCHED, STORED, commit_of};
+use crate::words::words;
+use fencepost_engine::parts::breaches::{Breaches, require};
+use fencepost_engine::parts::partitions::Partitions;
 
 /// A partition's committed offset, and then the later offsets of open transactions in the order of the log.
 fn candidates(group: &Coordinator, partition: u8) -> SmallVec<Option<u8>, 8> {

@@ -2,26 +2,26 @@
 
 use smallvec::SmallVec;
 
-use crate::harness::shared::corruptions::Case::{self, Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Compaction;
+use crate::batch::{Batch, Kind, Record};
+use crate::bounds::Isolation::ReadUncommitted;
+use crate::broker::Broker;
+use crate::labels::Labels;
+use crate::log::Producer;
+use crate::message::{Msg, Timer};
+use crate::round::Round;
+use crate::transactions::Tracker;
+use fencepost_unit_tests::corruptions::Case::{self, Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::{Batch, Kind, Record};
-use crate::protocols::compaction::bounds::Isolation::ReadUncommitted;
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::log::Producer;
-use crate::protocols::compaction::message::{Msg, Timer};
-use crate::protocols::compaction::round::Round;
-use crate::protocols::compaction::transactions::Tracker;
 
 const FETCH: &str = "fetch-returns-next-records";
 const WRITE: &str = "write-takes-effect";
 const CHANGE: &str = "log-changes-as-requested";
 
 fn check<I: 'static, O: 'static>(bounds: &str, cases: &[Case<Broker, I, O>]) {
-    crate::harness::shared::corruptions::check::<Compaction, _, _, _>(
+    fencepost_unit_tests::corruptions::check::<Compaction, _, _, _>(
         &format!("compaction/fixed/general:{bounds}"),
         cases,
     );

@@ -2,17 +2,17 @@
 
 use fencepost_fixtures::variants::HorizonRule;
 
-use crate::engine::events::{Eventful, Fault, Marks};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::last_step;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::compaction::actors::ActorState;
-use crate::protocols::compaction::batch::{Batch, Kind, NONE};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::{Label, Labels};
-use crate::protocols::compaction::message::Timer;
-use crate::protocols::compaction::{Compaction, log_selection, properties, round};
+use crate::actors::ActorState;
+use crate::batch::{Batch, Kind, NONE};
+use crate::broker::Broker;
+use crate::labels::{Label, Labels};
+use crate::message::Timer;
+use crate::{Compaction, log_selection, properties, round};
+use fencepost_engine::events::{Eventful, Fault, Marks};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::last_step;
+use fencepost_engine::world::{Action, ActionOf};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

@@ -1,4 +1,4 @@
-//! Checks and shows the model [`compaction`](crate::protocols::compaction).
+//! Checks and shows the model [`compaction`](crate).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -15,3 +15,13 @@ pub mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;
+
+use fencepost_engine::compiled::Compiled;
+
+use crate::Compaction;
+
+/// The searches, which this crate optimises.
+pub static COMPILED: Compiled<Compaction> = Compiled::with_stories(Compaction::state_space);
+
+/// The titles of the generated traces.
+pub const TITLES: &str = include_str!("titles.txt");

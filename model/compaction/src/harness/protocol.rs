@@ -3,20 +3,20 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::condition::Condition;
-use crate::engine::events::Events;
-use crate::engine::fairness::Fairness;
-use crate::engine::outcome::{Impact, Role, violates};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::verbs::Verbs;
-use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::compaction::actors::{Actor, ActorState, Actors, Part};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::NAMES;
-use crate::protocols::compaction::message::{Msg, Timer};
-use crate::protocols::compaction::reader::Reader;
-use crate::protocols::compaction::{Compaction, next, properties};
+use crate::actors::{Actor, ActorState, Actors, Part};
+use crate::broker::Broker;
+use crate::labels::NAMES;
+use crate::message::{Msg, Timer};
+use crate::reader::Reader;
+use crate::{Compaction, next, properties};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::events::Events;
+use fencepost_engine::fairness::Fairness;
+use fencepost_engine::outcome::{Impact, Role, violates};
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::verbs::Verbs;
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 impl Protocol for Compaction {
     type Msg = Msg;

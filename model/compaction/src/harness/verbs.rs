@@ -1,16 +1,16 @@
 //! The names of the compaction model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::verbs::By::{self, Check, Limit, NoEffect, Story};
-use crate::engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::compaction::actors::Part;
-use crate::protocols::compaction::batch::NONE;
-use crate::protocols::compaction::bounds::Bounds;
-use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::message::{Msg, Timer};
-use crate::protocols::compaction::recovery::Moment;
-use crate::protocols::compaction::round::Round;
-use crate::protocols::compaction::{Compaction, Setting};
+use crate::actors::Part;
+use crate::batch::NONE;
+use crate::bounds::Bounds;
+use crate::broker::{Broker, Role};
+use crate::message::{Msg, Timer};
+use crate::recovery::Moment;
+use crate::round::Round;
+use crate::{Compaction, Setting};
+use fencepost_engine::verbs::By::{self, Check, Limit, NoEffect, Story};
+use fencepost_engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
 const KEYS: [&str; 3] = ["k", "l", "m"];

@@ -4,14 +4,14 @@ use fencepost_fixtures::variants::HorizonRule;
 
 use super::rounds::is_superseded;
 use super::{bit, write_time};
-use crate::protocols::compaction::Setting;
-use crate::protocols::compaction::batch::{Batch, Kind, UNKEYED};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::{Label, Labels};
-use crate::protocols::compaction::log::{Log, is_listed};
-use crate::protocols::compaction::recopy::{Output, Pass};
-use crate::protocols::compaction::round::Round;
-use crate::protocols::compaction::transactions::Tracker;
+use crate::Setting;
+use crate::batch::{Batch, Kind, UNKEYED};
+use crate::broker::Broker;
+use crate::labels::{Label, Labels};
+use crate::log::{Log, is_listed};
+use crate::recopy::{Output, Pass};
+use crate::round::Round;
+use crate::transactions::Tracker;
 
 /// The log as the running round has found it.
 #[derive(Clone, Copy)]

@@ -3,13 +3,13 @@
 use fencepost_fixtures::variants::HorizonRule;
 
 use super::{bit, write_time};
-use crate::protocols::compaction::Setting;
-use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
-use crate::protocols::compaction::bounds::Bounds;
-use crate::protocols::compaction::broker::{Broker, Role, World};
-use crate::protocols::compaction::log::{Log, Producer};
-use crate::protocols::compaction::message::{Msg, Timer};
-use crate::protocols::compaction::recovery::Moment;
+use crate::Setting;
+use crate::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
+use crate::bounds::Bounds;
+use crate::broker::{Broker, Role, World};
+use crate::log::{Log, Producer};
+use crate::message::{Msg, Timer};
+use crate::recovery::Moment;
 
 /// The error is the first promise that a step has broken.
 type Judged<T = ()> = Result<T, &'static str>;

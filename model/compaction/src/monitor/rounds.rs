@@ -3,14 +3,14 @@
 use fencepost_fixtures::variants::Worth;
 
 use super::{bit, first_dirty};
-use crate::protocols::compaction::Setting;
-use crate::protocols::compaction::batch::{Batch, NONE};
-use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::history::Truth;
-use crate::protocols::compaction::log::Log;
-use crate::protocols::compaction::message::Timer;
-use crate::protocols::compaction::recopy::Output;
-use crate::protocols::compaction::round::Round;
+use crate::Setting;
+use crate::batch::{Batch, NONE};
+use crate::broker::{Broker, Role};
+use crate::history::Truth;
+use crate::log::Log;
+use crate::message::Timer;
+use crate::recopy::Output;
+use crate::round::Round;
 
 impl Broker {
     /// Observes what `timer` did to the round `old`. `before` is the replica before the whole step of the model.

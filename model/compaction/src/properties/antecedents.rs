@@ -5,13 +5,13 @@
 use fencepost_fixtures::variants::HorizonRule;
 
 use super::State;
-use crate::engine::world::World;
-use crate::protocols::compaction::batch::{Batch, Kind, NONE, Record};
-use crate::protocols::compaction::bounds::{MAX_KEYS, MAX_PRODUCERS};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::monitor::write_time;
-use crate::protocols::compaction::{Compaction, log_selection, round};
+use crate::batch::{Batch, Kind, NONE, Record};
+use crate::bounds::{MAX_KEYS, MAX_PRODUCERS};
+use crate::broker::Broker;
+use crate::labels::Labels;
+use crate::monitor::write_time;
+use crate::{Compaction, log_selection, round};
+use fencepost_engine::world::World;
 
 type Model = World<Compaction>;
 

@@ -3,10 +3,10 @@
 //! Each needs a fault or a changed setting. Where one also reads the log, that only narrows it to the fault's own effect,
 //! and no step of the cleaner can make it true.
 
-use crate::engine::condition::Condition;
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::NONE;
-use crate::protocols::compaction::broker::Broker;
+use crate::Compaction;
+use crate::batch::NONE;
+use crate::broker::Broker;
+use fencepost_engine::condition::Condition;
 
 /// Suspends `follower-reaches-end` after a truncation, because the log can then end in a gap that the cleaner left.
 /// For the same reason, `fetch-returns-next-records` then lets that gap stop a consumer. Its other promises still apply.

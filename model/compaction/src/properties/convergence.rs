@@ -1,13 +1,13 @@
 //! Defines the quiescent states, in which nothing is left to happen. `idle-log-drops-tombstones` is checked in them.
 
 use super::State;
-use crate::engine::world::World;
-use crate::protocols::compaction::batch::{Batch, NONE};
-use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::monitor::{first_dirty, write_time};
-use crate::protocols::compaction::{Compaction, Setting, log_selection, round};
+use crate::batch::{Batch, NONE};
+use crate::broker::{Broker, Role};
+use crate::labels::Labels;
+use crate::message::Msg;
+use crate::monitor::{first_dirty, write_time};
+use crate::{Compaction, Setting, log_selection, round};
+use fencepost_engine::world::World;
 
 /// Returns true if no write or clock tick is left, and no log is being cleaned or is eligible for cleaning.
 fn quiet(world: &World<Compaction>, state: &State) -> bool {

@@ -1,11 +1,11 @@
 //! `fetch-returns-next-records`: the promise of a response to the consumer.
 
 use super::logs::isolates;
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::bounds::Isolation;
-use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::message::Msg;
+use crate::Compaction;
+use crate::batch::Batch;
+use crate::bounds::Isolation;
+use crate::broker::{Broker, Role};
+use crate::message::Msg;
 
 /// How a response breaks the promise.
 #[derive(Clone, Copy)]

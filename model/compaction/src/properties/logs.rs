@@ -3,15 +3,15 @@
 use smallvec::SmallVec;
 
 use super::conditions::is_deleted;
-use crate::engine::world::World;
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::{Batch, Kind, NONE};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::log::is_listed;
-use crate::protocols::compaction::recopy::Pass;
-use crate::protocols::compaction::round::{MAP_SLOTS, Round};
-use crate::protocols::compaction::transactions::Tracker;
+use crate::Compaction;
+use crate::batch::{Batch, Kind, NONE};
+use crate::broker::Broker;
+use crate::labels::Labels;
+use crate::log::is_listed;
+use crate::recopy::Pass;
+use crate::round::{MAP_SLOTS, Round};
+use crate::transactions::Tracker;
+use fencepost_engine::world::World;
 
 pub(crate) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
     (0..world.protocol.setting.bounds.keys).any(|key| broker.truth.is_resurrected(&broker.log, key))

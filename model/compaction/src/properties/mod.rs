@@ -25,9 +25,9 @@ pub use self::steps::step_violations;
 use super::batch::Kind;
 use super::monitor::bit;
 use super::{Compaction, log_selection};
-use crate::engine::condition::Condition;
-use crate::engine::protocol::Claim;
-use crate::engine::world::{World, WorldState};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::{World, WorldState};
 
 /// The properties that are checked on steps, one bit each.
 pub(crate) const STEP_PROPERTIES: u32 = bit::S3 | bit::S3_FULL | bit::S19;

@@ -1,11 +1,11 @@
 //! What the replicas and the consumer must achieve once the faults and the writes stop (`work-ends`).
 
-use crate::engine::fairness::{Fairness, first_unmet};
-use crate::engine::protocol::Protocol;
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::actors::Actors;
-use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::message::Timer;
+use crate::Compaction;
+use crate::actors::Actors;
+use crate::batch::Batch;
+use crate::message::Timer;
+use fencepost_engine::fairness::{Fairness, first_unmet};
+use fencepost_engine::protocol::Protocol;
 
 pub(crate) const FAIRNESS: Fairness<Compaction> = Fairness {
     // With a full offset map, each offset can take a cleaning round, which has a step for each segment.

@@ -1,13 +1,13 @@
 //! The properties that judge the response to a consumer's fetch.
 
 use super::{State, wrong_fetch};
-use crate::engine::world::{Action, ActionOf};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::actors::Actors;
-use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::monitor::bit;
+use crate::Compaction;
+use crate::actors::Actors;
+use crate::batch::Batch;
+use crate::labels::Labels;
+use crate::message::Msg;
+use crate::monitor::bit;
+use fencepost_engine::world::{Action, ActionOf};
 
 /// Returns the violation bits of `consumer-sees-deletion` and `deletion-visible-full-time` if this step serves a fetch
 /// that skips a tombstone which was removed too early, and that of `fetch-returns-next-records` if the response is wrong.

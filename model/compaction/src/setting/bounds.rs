@@ -191,7 +191,7 @@ impl Bounds {
     }
 
     /// True if the log must store write times: for the lags, or to rebuild the producers' timestamps.
-    pub(in crate::protocols::compaction) fn records_times(&self) -> bool {
+    pub(crate) fn records_times(&self) -> bool {
         self.asks_for_times()
             || self.min_lag > 0 && self.truncations + self.losses > 0
             || self.expiry.is_some() && self.crashes

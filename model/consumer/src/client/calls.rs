@@ -3,13 +3,13 @@
 use fencepost_fixtures::variants::{Detection, EpochMemory};
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
-use crate::protocols::consumer::Setting;
-use crate::protocols::consumer::bounds::Commits;
-use crate::protocols::consumer::budget::Budget;
-use crate::protocols::consumer::decisions::{divergence, epoch_at};
-use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
-use crate::protocols::consumer::message::{Heard, Logs, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target};
+use crate::Setting;
+use crate::bounds::Commits;
+use crate::budget::Budget;
+use crate::decisions::{divergence, epoch_at};
+use crate::labels::Label;
+use crate::log::{Epoch, EpochEnd, Offset, UNDEFINED};
+use crate::message::{Heard, Logs, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target};
 
 impl Client {
     /// Assigns the partition, and starts from the committed position if there is one.
@@ -102,7 +102,7 @@ impl Client {
 
     /// Handles the response for the proposed `findOffsets` call (`docs/protocols/consumers.md` 7e). An error ends the
     /// call without a result.
-    pub(in crate::protocols::consumer) fn looked_up(
+    pub(crate) fn looked_up(
         &mut self,
         setting: &Setting,
         sent: &Position,

@@ -3,12 +3,12 @@
 use fencepost_fixtures::variants::{LateFetch, TopicIdentity};
 
 use super::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::Setting;
-use crate::protocols::consumer::decisions::{FetchError, on_fetch_error};
-use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::{Kind, Log, Offset, UNDEFINED};
-use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal};
-use crate::protocols::consumer::mutant::Mutant;
+use crate::Setting;
+use crate::decisions::{FetchError, on_fetch_error};
+use crate::labels::Label;
+use crate::log::{Kind, Log, Offset, UNDEFINED};
+use crate::message::{Fetch, Fetched, Msg, NOBODY, Refusal};
+use crate::mutant::Mutant;
 
 impl Client {
     pub(crate) fn fetch(&mut self, setting: &Setting, effect: &mut Effect) {

@@ -4,12 +4,12 @@ use fencepost_fixtures::variants::TopicIdentity;
 
 use super::position::skips_validation;
 use super::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::Setting;
-use crate::protocols::consumer::decisions::accepts_metadata;
-use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::{EpochEnd, Epochs, UNDEFINED};
-use crate::protocols::consumer::message::{Heard, NOBODY};
-use crate::protocols::consumer::mutant::Mutant;
+use crate::Setting;
+use crate::decisions::accepts_metadata;
+use crate::labels::Label;
+use crate::log::{EpochEnd, Epochs, UNDEFINED};
+use crate::message::{Heard, NOBODY};
+use crate::mutant::Mutant;
 
 impl Client {
     /// True if [`Self::hear`] ignores this metadata.
@@ -20,7 +20,7 @@ impl Client {
     }
 
     /// Handles a metadata response (`docs/protocols/consumers.md` 2).
-    pub(in crate::protocols::consumer) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
+    pub(crate) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
         // A restarted consumer knows no topic id, and a committed offset has none. So its position is assumed to belong
         // to the topic in the first metadata.
         let first = self.known.leader == NOBODY;

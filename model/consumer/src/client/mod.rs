@@ -20,7 +20,8 @@ use super::log::{Epoch, EpochEnd, Epochs, Log, Offset, Record, Seen, UNDEFINED};
 use super::message::{Heard, Input, MAX_BROKERS, Msg, NOBODY, Position, Purpose, Refusal, Spec, Timer, Way};
 use super::mutant::Mutant;
 use super::{Setting, monitor, next};
-use crate::protocols::replication::labels::Labels as CacheLabels;
+use fencepost_engine::parts::label_set::LabelSet;
+use fencepost_epoch_cache::Case;
 
 /// The partition's fetch state (`SubscriptionState.FetchStates`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -207,7 +208,7 @@ impl Client {
         // Reading a record again after a seek must not erase the later epochs.
         let known = epoch_at(&self.history, offset) == Some(epoch);
         if setting.rules.memory != EpochMemory::LastRecord && Self::epoch(setting, epoch) != UNDEFINED && !known {
-            self.history.assign(epoch, offset, &mut CacheLabels::default());
+            self.history.assign(epoch, offset, &mut LabelSet::<Case>::default());
         }
     }
 
@@ -299,7 +300,7 @@ impl Client {
             }
         }
         #[cfg(test)]
-        crate::protocols::shared::corruption::apply(&before, &input, &mut effect, self);
+        fencepost_unit_tests::corruption::apply(&before, &input, &mut effect, self);
         monitor::observe_client(setting, &before, input, &effect, self);
         effect
     }

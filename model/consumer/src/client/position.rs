@@ -3,12 +3,12 @@
 use fencepost_fixtures::variants::{ConsumerRules, Detection, ResetEpoch, UndefinedAnswer};
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
-use crate::protocols::consumer::Setting;
-use crate::protocols::consumer::decisions::{Reaction, epoch_at, on_validation_reply};
-use crate::protocols::consumer::labels::{Label, Labels};
-use crate::protocols::consumer::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
-use crate::protocols::consumer::message::{Logs, NOBODY, Position, Refusal, Spec};
-use crate::protocols::consumer::mutant::Mutant;
+use crate::Setting;
+use crate::decisions::{Reaction, epoch_at, on_validation_reply};
+use crate::labels::{Label, Labels};
+use crate::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
+use crate::message::{Logs, NOBODY, Position, Refusal, Spec};
+use crate::mutant::Mutant;
 
 /// Old brokers lack `OffsetsForLeaderEpoch` version 3, so waiting for them would block the consumer forever.
 pub(super) fn skips_validation(setting: &Setting) -> bool {

@@ -1,15 +1,15 @@
 //! Corrupts each response in turn, and requires that a property notices.
 
-use crate::harness::shared::corruptions::Case::{self, Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Consumer;
+use crate::client::{Client, Effect, Thrown};
+use crate::cluster::{Answered, Cluster};
+use crate::log::{EpochEnd, UNDEFINED};
+use crate::message::{Fetched, Input, Logs, Msg, Refusal, Timer};
+use fencepost_unit_tests::corruptions::Case::{self, Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::harness::shared::corruptions::check;
-use crate::protocols::consumer::Consumer;
-use crate::protocols::consumer::client::{Client, Effect, Thrown};
-use crate::protocols::consumer::cluster::{Answered, Cluster};
-use crate::protocols::consumer::log::{EpochEnd, UNDEFINED};
-use crate::protocols::consumer::message::{Fetched, Input, Logs, Msg, Refusal, Timer};
+use fencepost_unit_tests::corruptions::check;
 
 /// An unclean election removes the second of two records.
 const TRUNCATION: &str =

@@ -1,16 +1,16 @@
 //! The faults of the consumer model, and the events that triggers name.
 
-use crate::engine::events::{Eventful, Fault, Marks};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::last_step;
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::consumer::Consumer;
-use crate::protocols::consumer::actors::ActorState;
-use crate::protocols::consumer::client::{Client, State};
-use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::UNDEFINED;
-use crate::protocols::consumer::message::{Msg, Target, Timer};
+use crate::Consumer;
+use crate::actors::ActorState;
+use crate::client::{Client, State};
+use crate::labels::Label;
+use crate::log::UNDEFINED;
+use crate::message::{Msg, Target, Timer};
+use fencepost_engine::events::{Eventful, Fault, Marks};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::last_step;
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

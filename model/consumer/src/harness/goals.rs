@@ -1,11 +1,11 @@
 //! Lists what the `export` command writes consumer traces for: every expected property violation, and the model's
 //! labelled branches. If some variant fixes a violation, a second trace (its twin) shows the correct responses.
 
-use crate::engine::protocol::Goal;
-use crate::harness::consumer::configurations::{FIXED, mutants};
-use crate::harness::shared::goal_list::{Broken, Coverage, GoalList};
-use crate::harness::shared::scenario::Scenarios;
-use crate::protocols::consumer::labels::Label;
+use crate::harness::configurations::{FIXED, mutants};
+use crate::labels::Label;
+use fencepost_engine::harness::goal_list::{Broken, Coverage, GoalList};
+use fencepost_engine::harness::scenario::Scenarios;
+use fencepost_engine::protocol::Goal;
 
 const BROKEN: &[Broken] = &[
     ("no-epoch/lost-suffix", &["P5-told", "P5-zombie", "P5-ALO"], &["KIP-320"]),
@@ -87,7 +87,7 @@ const ROWS: &Coverage<Label> = &[
 ];
 
 pub(crate) fn goals() -> Vec<Goal> {
-    let mut list = GoalList::new("consumer");
+    let mut list = GoalList::new("consumer", super::TITLES);
     list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(FIXED, &[mutants::scenarios]).violations());
     list.cover_scenarios(ROWS, |_| "docs/protocols/consumers.md");
     list.goals

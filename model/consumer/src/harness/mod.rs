@@ -1,4 +1,4 @@
-//! Checks and shows the model [`consumer`](crate::protocols::consumer).
+//! Checks and shows the model [`consumer`](crate).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -14,3 +14,14 @@ mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;
+
+use fencepost_engine::compiled::Compiled;
+use fencepost_engine::state_space::StateSpace;
+
+use crate::Consumer;
+
+/// The searches, which this crate optimises.
+pub static COMPILED: Compiled<Consumer> = Compiled::with_stories(StateSpace::cached);
+
+/// The titles of the generated traces.
+pub const TITLES: &str = include_str!("titles.txt");

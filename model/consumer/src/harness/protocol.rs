@@ -3,17 +3,17 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::condition::Condition;
-use crate::engine::events::Events;
-use crate::engine::outcome::{Impact, Role, violates};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::verbs::{Undone, Verbs};
-use crate::engine::world::{ActionOf, World, WorldState};
-use crate::protocols::consumer::actors::{Actor, ActorState, Actors};
-use crate::protocols::consumer::labels::NAMES;
-use crate::protocols::consumer::message::{CONSUMER, Msg, Timer};
-use crate::protocols::consumer::{Consumer, client, cluster, next, properties, words};
+use crate::actors::{Actor, ActorState, Actors};
+use crate::labels::NAMES;
+use crate::message::{CONSUMER, Msg, Timer};
+use crate::{Consumer, client, cluster, next, properties, words};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::events::Events;
+use fencepost_engine::outcome::{Impact, Role, violates};
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::verbs::{Undone, Verbs};
+use fencepost_engine::world::{ActionOf, World, WorldState};
 
 impl Protocol for Consumer {
     type Msg = Msg;

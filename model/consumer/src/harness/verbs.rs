@@ -2,18 +2,18 @@
 
 use fencepost_fixtures::variants::Lookup;
 
-use crate::engine::verbs::By::{Check, Limit, NoEffect, Story};
-use crate::engine::verbs::{BROKERS, Move, Obstacle, Undone, Verbs, named, numeral};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::consumer::actors::Actors;
-use crate::protocols::consumer::bounds::{Bounds, Commits};
-use crate::protocols::consumer::budget::Budget;
-use crate::protocols::consumer::client::{State, Thrown};
-use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::log::UNDEFINED;
-use crate::protocols::consumer::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
-use crate::protocols::consumer::words::place;
-use crate::protocols::consumer::{Consumer, Setting};
+use crate::actors::Actors;
+use crate::bounds::{Bounds, Commits};
+use crate::budget::Budget;
+use crate::client::{State, Thrown};
+use crate::cluster::Cluster;
+use crate::log::UNDEFINED;
+use crate::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
+use crate::words::place;
+use crate::{Consumer, Setting};
+use fencepost_engine::verbs::By::{Check, Limit, NoEffect, Story};
+use fencepost_engine::verbs::{BROKERS, Move, Obstacle, Undone, Verbs, named, numeral};
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
 const CLIENT: &str = "consumer";

@@ -1,12 +1,12 @@
 //! Checks `response-matches-log` (P5-broker). It reads a broker's records, and not its epoch cache.
 
-use crate::protocols::consumer::broker::Broker;
-use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::log::{Epoch, EpochEnd, Kind, Offset, Record, UNDEFINED};
-use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal, Spec};
-use crate::protocols::consumer::properties::BROKER;
-use crate::protocols::consumer::{Setting, words};
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::broker::Broker;
+use crate::cluster::Cluster;
+use crate::log::{Epoch, EpochEnd, Kind, Offset, Record, UNDEFINED};
+use crate::message::{Fetch, Fetched, Msg, NOBODY, Refusal, Spec};
+use crate::properties::BROKER;
+use crate::{Setting, words};
+use fencepost_engine::parts::breaches::{Breaches, require};
 
 /// Checks the response to `request`. A consumer rarely lists the latest offset right after an election, so that request is
 /// tried on each broker that validates a position.

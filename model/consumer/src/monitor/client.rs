@@ -4,13 +4,13 @@
 use fencepost_fixtures::variants::Detection;
 
 use super::{Step, is_hidden};
-use crate::protocols::consumer::bounds::Commits;
-use crate::protocols::consumer::budget::Budget;
-use crate::protocols::consumer::client::{State, Thrown};
-use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
-use crate::protocols::consumer::message::{Fetched, Input, Msg, NOBODY, Purpose, Refusal, Spec, Target, Timer};
-use crate::protocols::consumer::properties::{EXCEPTION, POLL, POSITION, PROGRESS};
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::bounds::Commits;
+use crate::budget::Budget;
+use crate::client::{State, Thrown};
+use crate::log::{Epoch, EpochEnd, Offset, UNDEFINED};
+use crate::message::{Fetched, Input, Msg, NOBODY, Purpose, Refusal, Spec, Target, Timer};
+use crate::properties::{EXCEPTION, POLL, POSITION, PROGRESS};
+use fencepost_engine::parts::breaches::{Breaches, require};
 
 impl Step<'_> {
     pub(crate) fn check(&self, found: &mut Breaches) {

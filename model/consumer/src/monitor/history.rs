@@ -4,15 +4,15 @@
 //! every record that was ever returned.
 
 use super::{Step, fault, is_hidden, left};
-use crate::protocols::consumer::Setting;
-use crate::protocols::consumer::budget::Budget;
-use crate::protocols::consumer::client::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::log::{Epoch, Kind, Log, Offset, Record, UNDEFINED};
-use crate::protocols::consumer::message::{Fetched, Heard, Input, Logs, Msg, Purpose, Refusal, Spec, Target, Timer};
+use crate::Setting;
+use crate::budget::Budget;
+use crate::client::{Client, Effect, State, Thrown};
+use crate::cluster::Cluster;
+use crate::log::{Epoch, Kind, Log, Offset, Record, UNDEFINED};
+use crate::message::{Fetched, Heard, Input, Logs, Msg, Purpose, Refusal, Spec, Target, Timer};
 
 /// Records an unclean election or a recreated topic, and a transaction marker below the leader's high watermark.
-pub(in crate::protocols::consumer) fn observe_cluster(input: Input, after: &mut Cluster) {
+pub(crate) fn observe_cluster(input: Input, after: &mut Cluster) {
     let Input::Timer(timer) = input else { return };
     let [_, unclean_elections, _] = after.spent;
     after.unclean |= unclean_elections > 0 || matches!(timer, Timer::Recreate(_));
@@ -26,7 +26,7 @@ pub(in crate::protocols::consumer) fn observe_cluster(input: Input, after: &mut 
 }
 
 /// Records what the bounds say that the application has read before the first step.
-pub(in crate::protocols::consumer) fn observe_start(setting: &Setting, client: &mut Client) {
+pub(crate) fn observe_start(setting: &Setting, client: &mut Client) {
     let (bounds, start) = (&setting.bounds, setting.bounds.start);
     let record = Record::new(start.epoch, Kind::Plain, 0);
     for (offset, epoch) in start.stored.into_iter().chain(start.committed) {
@@ -42,13 +42,7 @@ pub(in crate::protocols::consumer) fn observe_start(setting: &Setting, client: &
 }
 
 /// Derives the ghost fields of `after` from those of `before`, and from what the application saw in the step.
-pub(in crate::protocols::consumer) fn observe_client(
-    setting: &Setting,
-    before: &Client,
-    input: Input,
-    effect: &Effect,
-    after: &mut Client,
-) {
+pub(crate) fn observe_client(setting: &Setting, before: &Client, input: Input, effect: &Effect, after: &mut Client) {
     let (step, mut history) = (Step { setting, before, input, effect, after }, before.clone());
     history.note_input(&step);
     history.note_output(&step);
@@ -182,7 +176,7 @@ impl Client {
     }
 
     /// True if the position is still where the reset policy or a seek during the run has jumped to.
-    pub(in crate::protocols::consumer) fn is_at_log_end_jump(&self, setting: &Setting) -> bool {
+    pub(crate) fn is_at_log_end_jump(&self, setting: &Setting) -> bool {
         let bounds = &setting.bounds;
         let may_jump = bounds.reset == Some(Spec::Latest)
             || bounds.targets.contains(&Target::End) && self.spent[Budget::Seeks as usize] > 0;
@@ -264,7 +258,7 @@ impl Client {
 
     /// True if the application relies on no record, and no truncation was reported. After a restart, a position
     /// still relies on the record before it, if an earlier instance read that record.
-    pub(in crate::protocols::consumer) fn has_nothing_to_lose(&self) -> bool {
+    pub(crate) fn has_nothing_to_lose(&self) -> bool {
         !self.warned && self.view == Log::default() && !self.seen.has_any(self.position.offset - 1)
     }
 

@@ -14,8 +14,8 @@ use super::log::{Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{CONSUMER, Input, Msg, Timer, Way};
 use super::properties::{BROKER, PROGRESS};
 use super::{Consumer, Setting};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::shared::breaches::{Breaches, require};
+use fencepost_engine::parts::breaches::{Breaches, require};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 /// The violations in `Client::faults`.
 pub mod fault {

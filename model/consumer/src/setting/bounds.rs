@@ -1,7 +1,7 @@
 //! The initial state and bounds of a configuration, and the `Setting` that combines them with rules and a mutant.
 
-use crate::protocols::consumer::log::{Epoch, Offset, UNDEFINED};
-use crate::protocols::consumer::message::{MAX_BROKERS, NOBODY, Spec, Target};
+use crate::log::{Epoch, Offset, UNDEFINED};
+use crate::message::{MAX_BROKERS, NOBODY, Spec, Target};
 
 /// The initial state, in which broker A leads. It matches the state after the `setup` section of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,20 +5,20 @@ use serde_json::json;
 
 use super::display::NAMES;
 use super::events::Event;
-use crate::engine::keys::{Key, only_existing_brokers, positive, within};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::engine::repeat::same_kind;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::shared::scenario::Scenarios;
-use crate::harness::shared::tunable::{Tunable, Variant, mutants};
-use crate::protocols::controller::Controller;
-use crate::protocols::controller::enabled::MOST_MINIMUM;
-use crate::protocols::controller::message::Step;
-use crate::protocols::controller::metadata::Set;
-use crate::protocols::controller::resend::MOST_COPIES;
-use crate::protocols::controller::setting::{Bounds, Mutant, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::Controller;
+use crate::enabled::MOST_MINIMUM;
+use crate::message::Step;
+use crate::metadata::Set;
+use crate::resend::MOST_COPIES;
+use crate::setting::{Bounds, Mutant, Setting};
+use fencepost_engine::harness::scenario::Scenarios;
+use fencepost_engine::harness::tunable::{Tunable, Variant, mutants};
+use fencepost_engine::keys::{Key, only_existing_brokers, positive, within};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
+use fencepost_engine::repeat::same_kind;
+use fencepost_engine::world::{Action, ActionOf};
 
 pub const KAFKA: &str = "kafka-4.4";
 pub const FIXED: &str = "fixed";
@@ -94,7 +94,7 @@ fn designs(list: &mut List) {
     }
     let all = "brokers=5:writes=2:late=A,B,C,D,E:stops=2:fences=2:crashes=2:lossy=true:disk_failures=2:shrinks=2:elections=1:\
                reassignments=3:resizes=true:cancellations=1:settings=3:switches=2:deletions=2";
-    let walks = crate::engine::protocol::Walks { seed: 0, number: 20_000, steps: 120 };
+    let walks = fencepost_engine::protocol::Walks { seed: 0, number: 20_000, steps: 120 };
     list.add(Full, "everything", with(all)).about("every event on five brokers").under(&[FIXED]).sampled(walks);
 }
 

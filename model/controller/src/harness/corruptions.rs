@@ -1,15 +1,15 @@
 //! Corrupts each response of the controller model, to show that a property judges it.
 
-use crate::harness::shared::corruptions::Case::{Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Controller;
+use crate::brokers::{Brokers, Output};
+use crate::message::{Error, Step};
+use crate::metadata::{Replicas, Set};
+use crate::quorum::Quorum;
+use fencepost_unit_tests::corruptions::Case::{Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::harness::shared::corruptions::check;
-use crate::protocols::controller::Controller;
-use crate::protocols::controller::brokers::{Brokers, Output};
-use crate::protocols::controller::message::{Error, Step};
-use crate::protocols::controller::metadata::{Replicas, Set};
-use crate::protocols::controller::quorum::Quorum;
+use fencepost_unit_tests::corruptions::check;
 
 const MATCHES: &str = "responses-match-effects";
 

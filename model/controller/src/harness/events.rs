@@ -1,14 +1,14 @@
 //! The faults and the requests of the controller model.
 
-use crate::engine::events::{Eventful, Fault, Marks};
-use crate::engine::protocol::Walk;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::controller::brokers::Brokers;
-use crate::protocols::controller::labels::Label;
-use crate::protocols::controller::message::Step;
-use crate::protocols::controller::quorum::Quorum;
-use crate::protocols::controller::{Controller, State};
+use crate::brokers::Brokers;
+use crate::labels::Label;
+use crate::message::Step;
+use crate::quorum::Quorum;
+use crate::{Controller, State};
+use fencepost_engine::events::{Eventful, Fault, Marks};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::world::{Action, ActionOf};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

@@ -1,12 +1,11 @@
 //! The paths that become traces: each decision of the controller, and the counterexamples of its findings and mutants.
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::findings::Finding;
-use crate::harness::controller::configurations::{KAFKA, scenarios};
-use crate::harness::shared::goal_list::parsed;
+use crate::harness::configurations::{KAFKA, scenarios};
 #[allow(clippy::enum_glob_use, reason = "the table has many labels")]
-use crate::protocols::controller::labels::Label::{self, *};
-use crate::protocols::controller::setting::Mutant;
+use crate::labels::Label::{self, *};
+use crate::setting::Mutant;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::protocol::{Aim, Goal};
 
 /// The end of a trace's id, the name of its bounds, the labels of its last step, and its title.
 #[rustfmt::skip]
@@ -33,22 +32,22 @@ const DECISIONS: &[(&str, &str, &[Label], &str)] = &[
     ("disk/assigned-offline", "new-replica", &[OfflineDiskAssigned, LeaderLost], "A leader that reports an offline directory loses its leadership"),
 ];
 
-/// A finding, and the title of its counterexample.
+/// A finding, its configuration and first property as in its data file, and the title of its counterexample.
 #[rustfmt::skip]
-const FINDINGS: &[(&str, &str)] = &[
-    ("deleted-replica-elected", "A removed replica stays in the ELR, and is elected"),
-    ("dropped-disk-elected", "A replica is elected after it has lost its disk"),
-    ("elr-outlives-the-feature", "The ELR survives a lower minimum while the feature is off"),
-    ("minimum-raised", "A proposal from before a higher minimum is accepted"),
-    ("minimum-change-strands-partition", "A new minimum clears the last candidates"),
-    ("elr-off-strands-partition", "With ELR off, an unfencing clears the last candidates"),
-    ("elr-on-strands-partition", "With ELR newly on, the last ISR member is forgotten"),
-    ("failed-disk-elected", "One heartbeat reports a failed disk and elects its replica"),
-    ("reassignment-waits-after-election", "An election from the ELR does not complete a reassignment"),
-    ("deleted-topic-blocks-registration", "A deleted topic's cleared ELR fails a registration"),
-    ("deleted-topic-blocks-heartbeat", "A deleted topic's directory fails a heartbeat"),
-    ("offline-replica-joins", "A replica in an offline directory joins the ISR, and replaces the leader"),
-    ("changed-reassignment", "A changed reassignment ends with the wrong replicas"),
+const FINDINGS: &[(&str, &str, &str, &str)] = &[
+    ("deleted-replica-elected", "kafka-4.4/cancel-and-repeat", "C1", "A removed replica stays in the ELR, and is elected"),
+    ("dropped-disk-elected", "kafka-4.4/dropped-disk", "C1", "A replica is elected after it has lost its disk"),
+    ("elr-outlives-the-feature", "kafka-4.4/switched-off", "C1", "The ELR survives a lower minimum while the feature is off"),
+    ("minimum-raised", "kafka-4.4/late-minimum", "C1", "A proposal from before a higher minimum is accepted"),
+    ("minimum-change-strands-partition", "kafka-4.4/outage-minimum", "C6", "A new minimum clears the last candidates"),
+    ("elr-off-strands-partition", "kafka-4.4/outage-switch-off", "C6", "With ELR off, an unfencing clears the last candidates"),
+    ("elr-on-strands-partition", "kafka-4.4/outage-switch-on", "C6", "With ELR newly on, the last ISR member is forgotten"),
+    ("failed-disk-elected", "kafka-4.4/outage-disk", "C6", "One heartbeat reports a failed disk and elects its replica"),
+    ("reassignment-waits-after-election", "kafka-4.4/outage-resize", "C8", "An election from the ELR does not complete a reassignment"),
+    ("deleted-topic-blocks-registration", "kafka-4.4/deleted-after-minimum", "C5", "A deleted topic's cleared ELR fails a registration"),
+    ("deleted-topic-blocks-heartbeat", "kafka-4.4/deleted-in-outage", "C5", "A deleted topic's directory fails a heartbeat"),
+    ("offline-replica-joins", "kafka-4.4/offline-replica", "C5", "A replica in an offline directory joins the ISR, and replaces the leader"),
+    ("changed-reassignment", "kafka-4.4/changed-target", "C4", "A changed reassignment ends with the wrong replicas"),
 ];
 
 fn bug(mutant: Mutant) -> &'static str {
@@ -80,10 +79,8 @@ pub(crate) fn goals() -> Vec<Goal> {
     let decisions = DECISIONS.iter().map(|(id, bounds, labels, title)| {
         goal(id, &format!("{KAFKA}/{bounds}"), Aim::Label(labels.iter().map(Into::into).collect()), title)
     });
-    let findings = FINDINGS.iter().map(|(name, title)| {
-        let finding = Finding::named(name).expect("the finding has a data file");
-        let configuration = finding.configuration.strip_prefix("controller/").expect("the finding is the controller's");
-        goal(&format!("finding/{name}"), configuration, Aim::Violation(finding.properties[0]), title)
+    let findings = FINDINGS.iter().map(|(name, configuration, property, title)| {
+        goal(&format!("finding/{name}"), configuration, Aim::Violation(property), title)
     });
     let mutants = scenarios().violations().into_iter().map(|violation| {
         let aim = Aim::Violation(violation.properties[0]);

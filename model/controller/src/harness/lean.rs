@@ -9,16 +9,16 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::engine::reads::{Needs, Piece};
-use crate::engine::survey::{Collector, Reducible};
-use crate::engine::world::WorldState;
-use crate::protocols::controller::Controller;
-use crate::protocols::controller::brokers::Brokers;
-use crate::protocols::controller::message::{Error, Proposal, Step, Update, broker_step};
-use crate::protocols::controller::metadata::{Image, MOST_BROKERS, Set};
-use crate::protocols::controller::quorum::Quorum;
-use crate::protocols::controller::resend::Request;
-use crate::protocols::controller::setting::{budgets, is_any};
+use crate::Controller;
+use crate::brokers::Brokers;
+use crate::message::{Error, Proposal, Step, Update, broker_step};
+use crate::metadata::{Image, MOST_BROKERS, Set};
+use crate::quorum::Quorum;
+use crate::resend::Request;
+use crate::setting::{budgets, is_any};
+use fencepost_engine::reads::{Needs, Piece};
+use fencepost_engine::survey::{Collector, Reducible};
+use fencepost_engine::world::WorldState;
 
 struct Reduced<'a> {
     quorum: &'a mut Quorum,

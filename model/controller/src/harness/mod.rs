@@ -1,4 +1,4 @@
-//! Checks and shows the model [`controller`](crate::protocols::controller).
+//! Checks and shows the model [`controller`](crate).
 
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
@@ -11,3 +11,11 @@ mod goals;
 pub(crate) mod lean;
 pub(crate) mod outcome;
 mod protocol;
+
+use fencepost_engine::compiled::Compiled;
+use fencepost_engine::state_space::StateSpace;
+
+use crate::Controller;
+
+/// The searches, which this crate optimises.
+pub static COMPILED: Compiled<Controller> = Compiled::new(StateSpace::reducible);

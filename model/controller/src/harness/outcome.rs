@@ -1,9 +1,9 @@
-//! What a comparison of two rule sets needs from this model ([`crate::engine::comparison`]).
+//! What a comparison of two rule sets needs from this model ([`fencepost_engine::comparison`]).
 
-use crate::engine::outcome::{Impact, Role, Service};
-use crate::protocols::controller::cluster::Cluster;
-use crate::protocols::controller::message::Step;
-use crate::protocols::controller::metadata::Set;
+use crate::cluster::Cluster;
+use crate::message::Step;
+use crate::metadata::Set;
+use fencepost_engine::outcome::{Impact, Role, Service};
 
 impl Step {
     pub(super) fn role(self) -> Role {

@@ -6,21 +6,21 @@ use strum::VariantNames;
 
 use super::display;
 use super::events::{mark_brokers, mark_quorum};
-use crate::engine::condition::Condition;
-use crate::engine::events::Events;
-use crate::engine::outcome::{Impact, Role};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::reads::{Forgetting, Hints, Reads, Scope};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use crate::protocols::controller::brokers::Brokers;
-use crate::protocols::controller::enabled::{broker_steps, controller_steps, has_high_numbers};
-use crate::protocols::controller::labels::{Label, Labels};
-use crate::protocols::controller::message::{Step, Update};
-use crate::protocols::controller::properties::{self, cluster};
-use crate::protocols::controller::quorum::Quorum;
-use crate::protocols::controller::setting::Setting;
-use crate::protocols::controller::{BROKERS, Controller, Node, QUORUM, State};
+use crate::brokers::Brokers;
+use crate::enabled::{broker_steps, controller_steps, has_high_numbers};
+use crate::labels::{Label, Labels};
+use crate::message::{Step, Update};
+use crate::properties::{self, cluster};
+use crate::quorum::Quorum;
+use crate::setting::Setting;
+use crate::{BROKERS, Controller, Node, QUORUM, State};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::events::Events;
+use fencepost_engine::outcome::{Impact, Role};
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
 
 impl Protocol for Controller {
     type Msg = Update;

@@ -1,6 +1,6 @@
 //! The state graph of one side of a comparison. It has no generic types, so the comparison is compiled only once.
 
-use crate::engine::outcome::{Impact, Role};
+use crate::outcome::{Impact, Role};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Edge {

@@ -9,7 +9,7 @@ use indexmap::IndexSet;
 
 use super::Timing;
 use super::graph::Graph;
-use crate::engine::outcome::Role;
+use crate::outcome::Role;
 
 /// What can happen between one event and the next, under any order of the system's own steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -5,9 +5,9 @@ use indexmap::IndexSet;
 use stateright::Model;
 
 use super::graph::{Edge, Event, Graph, Node};
-use crate::engine::outcome::Role;
-use crate::engine::protocol::{Claim, Protocol};
-use crate::engine::world::{Action, World};
+use crate::outcome::Role;
+use crate::protocol::{Claim, Protocol};
+use crate::world::{Action, World};
 
 /// Returns `None` if there are more than `most` states. The properties are checked outside their conditions too.
 pub(crate) fn graph_of<P: Protocol>(protocol: &P, most: usize) -> Option<Graph> {

@@ -8,13 +8,13 @@ use super::fingerprint::{Encoder, decode};
 
 /// The depth and fingerprint of the first violation of an `always` property, or the first example of a `sometimes`
 /// property. Among states at the same depth, the smallest fingerprint wins.
-pub(super) type Find = Option<(u32, u128)>;
+pub type Find = Option<(u32, u128)>;
 
 /// Receives an encoded state, with its index among the initial states or the index of the action that leads to it.
-pub(super) type Give<'a> = &'a mut dyn FnMut(usize, &[u8]);
+pub type Give<'a> = &'a mut dyn FnMut(usize, &[u8]);
 
 /// A model as a trait object, so that everything else is compiled once for all models.
-pub(super) trait Expand {
+pub trait Expand {
     /// Returns the kind of each property.
     fn expectations(&self) -> Vec<Expectation>;
     /// Passes each initial state to `give`.
@@ -26,7 +26,7 @@ pub(super) trait Expand {
 }
 
 /// Implements [`Expand`] for a Stateright model.
-pub(super) struct Expander<M: Model> {
+pub(crate) struct Expander<M: Model> {
     model: M,
     properties: Vec<Property<M>>,
     actions: Vec<M::Action>,
@@ -34,7 +34,7 @@ pub(super) struct Expander<M: Model> {
 }
 
 impl<M: Model> Expander<M> {
-    pub(super) fn new(model: M) -> Self {
+    pub(crate) fn new(model: M) -> Self {
         Self { properties: model.properties(), model, actions: Vec::new(), encoder: Encoder::default() }
     }
 

@@ -108,7 +108,7 @@ const ROOM: usize = 1 << 10;
 /// Nearly every integer encodes to one byte, but postcard's own writers copy it as a variable-length slice, or grow
 /// their buffer byte by byte. With them, encoding takes a third of all CPU time.
 #[derive(Debug)]
-pub(crate) struct Encoder(Vec<u8>);
+pub struct Encoder(Vec<u8>);
 
 impl Default for Encoder {
     fn default() -> Self {
@@ -118,7 +118,7 @@ impl Default for Encoder {
 
 impl Encoder {
     /// Encodes a state, and doubles the buffer until it fits.
-    pub(crate) fn encode<S: Serialize>(&mut self, state: &S) -> Result<&[u8], String> {
+    pub fn encode<S: Serialize>(&mut self, state: &S) -> Result<&[u8], String> {
         let length = loop {
             match postcard::serialize_with_flavor(state, Into { buffer: &mut self.0, at: 0 }) {
                 Ok(length) => break length,

@@ -12,7 +12,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use timely::communication::allocator::zero_copy::stream::Stream;
 
-use crate::engine::limits::{Progress, StopReason};
+use crate::limits::{Progress, StopReason};
 
 /// The interval between heartbeats.
 pub(super) const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);

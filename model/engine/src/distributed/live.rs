@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 
 use timely::worker::Worker;
 
-use crate::engine::limits::Progress;
+use crate::limits::Progress;
 
 /// A worker ended early because the stop flag was set. The code that set the flag records the reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

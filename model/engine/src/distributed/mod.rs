@@ -22,7 +22,7 @@
 //! | `threads` | this process's worker threads |
 //! | [`watch`] | supervises the workers, the peers and the limits |
 
-mod expand;
+pub mod expand;
 mod explore;
 pub mod fingerprint;
 pub mod hosts;
@@ -37,12 +37,9 @@ mod threads;
 mod waiting;
 pub mod watch;
 
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use stateright::Model;
 use timely::worker::Worker;
 
-use expand::{Expand, Expander};
+use expand::Expand;
 use fingerprint::Width;
 use live::{Live, Stopped};
 use settle::Explored;
@@ -50,18 +47,14 @@ use settle::Explored;
 /// Runs one worker's share of a search, and returns the combined result of all workers.
 ///
 /// `remark` is called after the search, and supplies [`Explored::remark`].
-pub fn explore<M>(
+pub fn explore(
     worker: &mut Worker,
-    model: &M,
+    model: Box<dyn Expand>,
     width: Width,
     live: &Live,
     remark: impl FnOnce() -> Option<String>,
-) -> Result<Explored, Stopped>
-where
-    M: Model + Clone + 'static,
-    M::State: Serialize + DeserializeOwned,
-{
-    let owned = search(worker, Box::new(Expander::new(model.clone())), width, live)?;
+) -> Result<Explored, Stopped> {
+    let owned = search(worker, model, width, live)?;
     settle::settle(worker, owned, remark(), live)
 }
 

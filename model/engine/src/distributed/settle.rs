@@ -11,8 +11,8 @@ use stateright::Expectation;
 use timely::Bincode;
 use timely::worker::Worker;
 
-use crate::engine::limits::resident_bytes;
-use crate::engine::path::Indices;
+use crate::limits::resident_bytes;
+use crate::path::Indices;
 
 use super::expand::Find;
 use super::explore::{Owned, step};
@@ -131,7 +131,7 @@ pub(super) fn settle(
 }
 
 /// Returns the union of all workers' sets, which have one bit per member. Every worker must call this.
-pub(crate) fn united(worker: &mut Worker, bits: u64, live: &Live) -> Result<u64, Stopped> {
+pub fn united(worker: &mut Worker, bits: u64, live: &Live) -> Result<u64, Stopped> {
     Ok(gather(worker, &bits, live)?.into_iter().fold(0, |all, bits| all | bits))
 }
 

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use timely::worker::Worker;
 
-use crate::engine::limits::{Limits, Progress, StopReason};
+use crate::limits::{Limits, Progress, StopReason};
 
 use super::hosts::Host;
 use super::link;

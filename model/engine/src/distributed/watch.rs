@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use timely::communication::WorkerGuards;
 
-use crate::engine::limits::{Limits, Progress, StopReason};
+use crate::limits::{Limits, Progress, StopReason};
 
 use super::link::{self, HEARTBEAT_INTERVAL, Message, PEER_TIMEOUT, Received};
 use super::live::Live;

@@ -4,8 +4,8 @@ use std::fmt::Write;
 
 use super::canvas::Canvas;
 use super::{picture, sequence};
-use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::timeline::{Message, Timeline};
+use crate::protocol::{Protocol, Walk};
+use crate::timeline::{Message, Timeline};
 
 /// The last state above the sequence diagram, as SVG. Returns `None` if there is neither a step nor a picture.
 pub fn svg<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Option<String> {

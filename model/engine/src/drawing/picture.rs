@@ -4,8 +4,8 @@
 //! and an offending fact has a `!`.
 
 use super::canvas::{Canvas, LINE, MARGIN, Point, WIDTH, width_of};
-use crate::engine::scene::{Cell, Harm, Row, Status, label_at};
-use crate::engine::timeline::Timeline;
+use crate::scene::{Cell, Harm, Row, Status, label_at};
+use crate::timeline::Timeline;
 
 /// The left edge of the first column.
 const GRID: usize = 96;

@@ -4,7 +4,7 @@
 //! has its own band, with its label to the right of the lanes, so labels cannot overlap each other or an arrow.
 
 use super::canvas::{Canvas, LINE, MARGIN, WIDTH, width_of};
-use crate::engine::timeline::Timeline;
+use crate::timeline::Timeline;
 
 /// The lanes together take at most this width.
 const LANES: usize = 410;

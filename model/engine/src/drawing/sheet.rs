@@ -4,8 +4,8 @@
 
 use serde::Serialize;
 
-use crate::engine::scene::{Cell, Harm, Row, Status, label_at};
-use crate::engine::timeline::{Timeline, Violation};
+use crate::scene::{Cell, Harm, Row, Status, label_at};
+use crate::timeline::{Timeline, Violation};
 
 #[derive(Serialize)]
 struct Sheet {

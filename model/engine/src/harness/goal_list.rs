@@ -5,41 +5,41 @@
 
 use std::collections::HashMap;
 use std::str::FromStr;
-use std::sync::LazyLock;
 
 use fencepost_fixtures::TraceId;
 
 use super::scenario::Violation;
-use crate::engine::protocol::{Aim, Goal};
+use crate::protocol::{Aim, Goal};
 
 /// A configuration without its protocol, and the labels to reach in it.
-pub(crate) type Coverage<Label> = [(&'static str, &'static [Label])];
+pub type Coverage<Label> = [(&'static str, &'static [Label])];
 
 /// A configuration, the violated properties, and the sources to cite.
-pub(in crate::harness) type Broken = (&'static str, &'static [&'static str], &'static [&'static str]);
+pub type Broken = (&'static str, &'static [&'static str], &'static [&'static str]);
 
 /// The violations and labelled branches (goals) for which one protocol exports traces. Ids and configurations omit the
 /// protocol's name.
-pub(crate) struct GoalList {
+pub struct GoalList {
     protocol: &'static str,
-    pub(crate) goals: Vec<Goal>,
+    titles: HashMap<&'static str, &'static str>,
+    pub goals: Vec<Goal>,
 }
 
 impl GoalList {
-    pub(crate) fn new(protocol: &'static str) -> Self {
-        Self { protocol, goals: Vec::new() }
+    pub fn new(protocol: &'static str, title_file: &'static str) -> Self {
+        Self { protocol, titles: titles(title_file).collect(), goals: Vec::new() }
     }
 
     /// Requests a trace that reaches `aim`. If `twin` is given, a second trace shows the fixed variant's responses, and
     /// its id is `id` with that suffix.
-    pub(crate) fn add(&mut self, id: &str, configuration: &str, aim: Aim, rests_on: &[&str], twin: Option<&str>) {
+    pub fn add(&mut self, id: &str, configuration: &str, aim: Aim, rests_on: &[&str], twin: Option<&str>) {
         let protocol = self.protocol;
         let trace_id = |suffix| -> TraceId {
             format!("{protocol}/{id}{suffix}").parse().unwrap_or_else(|error| panic!("invalid goal {id}: {error}"))
         };
         self.goals.push(Goal {
             id: trace_id(""),
-            title: title(&trace_id("")).map_or_else(|| default_title(&aim, configuration), str::to_owned),
+            title: self.titles.get(id).map_or_else(|| default_title(&aim, configuration), ToString::to_string),
             configuration: format!("{protocol}/{configuration}"),
             aim,
             rests_on: rests_on.iter().map(ToString::to_string).collect(),
@@ -49,12 +49,7 @@ impl GoalList {
 
     /// Requests a trace `BOUNDS/VARIANT/violates-PROPERTY` for each violation. Unless `unrepaired`, each gets a second
     /// trace with the fixed variant's responses.
-    pub(in crate::harness) fn scenario_violations<M>(
-        &mut self,
-        repaired: &[Broken],
-        unrepaired: &[Broken],
-        mutants: &[Violation<M>],
-    ) {
+    pub fn scenario_violations<M>(&mut self, repaired: &[Broken], unrepaired: &[Broken], mutants: &[Violation<M>]) {
         let mutants: Vec<_> = mutants.iter().map(|one| (&*one.configuration, one.properties, one.sources)).collect();
         for (table, twin) in [(&mutants[..], Some("-twin")), (repaired, Some("-twin")), (unrepaired, None)] {
             for (configuration, properties, sources) in table {
@@ -68,12 +63,7 @@ impl GoalList {
     }
 
     /// Requests a trace with the id `row/LABEL` for each labelled branch of the model.
-    pub(crate) fn cover_rows<L: Copy + Into<&'static str>>(
-        &mut self,
-        configuration: &str,
-        labels: &[L],
-        rests_on: &[&str],
-    ) {
+    pub fn cover_rows<L: Copy + Into<&'static str>>(&mut self, configuration: &str, labels: &[L], rests_on: &[&str]) {
         for label in labels.iter().map(|label| (*label).into()) {
             let id = format!("row/{}", slug(label, &['\'']));
             self.add(&id, configuration, Aim::Label(vec![label]), rests_on, None);
@@ -82,11 +72,7 @@ impl GoalList {
 
     /// Requests a trace with the id `BOUNDS/VARIANT/LABEL` for each labelled branch of the model. The trace cites the
     /// label's section, on the page that `page` returns for it.
-    pub(crate) fn cover_scenarios<L: Copy + Into<&'static str>>(
-        &mut self,
-        table: &Coverage<L>,
-        page: fn(&str) -> &str,
-    ) {
+    pub fn cover_scenarios<L: Copy + Into<&'static str>>(&mut self, table: &Coverage<L>, page: fn(&str) -> &str) {
         for (configuration, labels) in table {
             for label in labels.iter().map(|label| (*label).into()) {
                 let (section, _) = label.split_once(' ').expect("a label starts with its section");
@@ -97,23 +83,9 @@ impl GoalList {
     }
 }
 
-/// The title of a generated trace. Each protocol's `titles.txt` has one `ID TITLE` per line.
-#[must_use]
-pub fn title(id: &TraceId) -> Option<&'static str> {
-    const FILES: [(&str, &str); 4] = [
-        ("fencing", include_str!("../fencing/titles.txt")),
-        ("compaction", include_str!("../compaction/titles.txt")),
-        ("replication", include_str!("../replication/titles.txt")),
-        ("consumer", include_str!("../consumer/titles.txt")),
-    ];
-    static TITLES: LazyLock<HashMap<(&str, &str), &str>> = LazyLock::new(|| {
-        let lines = FILES.iter().flat_map(|(protocol, file)| file.lines().map(move |line| (*protocol, line)));
-        let entry =
-            |(protocol, line): (_, &'static str)| line.split_once(' ').map(|(id, title)| ((protocol, id), title));
-        lines.filter_map(entry).collect()
-    });
-    let titles: &HashMap<(&str, &str), &'static str> = &TITLES;
-    titles.get(&id.as_str().split_once('/')?).copied()
+/// Reads a protocol's `titles.txt`, which has one `ID TITLE` per line. The ids omit the protocol's name.
+pub fn titles(file: &str) -> impl Iterator<Item = (&str, &str)> {
+    file.lines().filter_map(|line| line.split_once(' '))
 }
 
 /// Returns a generated title for a trace that `titles.txt` does not list. That happens if another trace already covers

@@ -3,39 +3,39 @@
 use std::fmt::Display;
 
 use super::tunable::Tunable;
-use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::harness::{GENERAL, LATEST_STARTER, STARTER, STARTERS};
+use crate::protocol::{Configuration, Tier, Walks};
 
 /// Scenarios in the order of the report. The default value of `Mutant` means none.
-pub(in crate::harness) struct Scenarios<Mutant, Bounds> {
+pub struct Scenarios<Mutant, Bounds> {
     fixed: &'static str,
     all: Vec<Scenario<Mutant, Bounds>>,
 }
 
-pub(in crate::harness) struct Scenario<Mutant, Bounds> {
+pub struct Scenario<Mutant, Bounds> {
     name: &'static str,
     tier: Tier,
     reason: Option<&'static str>,
     walks: Option<Walks>,
     runs: Vec<(&'static str, Mutant)>,
     violations: Vec<Violation<Mutant>>,
-    pub(in crate::harness) bounds: Bounds,
+    pub bounds: Bounds,
     /// A broker that runs another variant than the rest.
-    pub(in crate::harness) mixed: Option<(usize, &'static str)>,
+    pub mixed: Option<(usize, &'static str)>,
 }
 
 /// A mutant's counterexamples to export.
-pub(in crate::harness) struct Violation<Mutant> {
-    pub(in crate::harness) mutant: Mutant,
+pub struct Violation<Mutant> {
+    pub mutant: Mutant,
     /// The configuration's name without the protocol.
-    pub(in crate::harness) configuration: String,
-    pub(in crate::harness) properties: &'static [&'static str],
-    pub(in crate::harness) sources: &'static [&'static str],
+    pub configuration: String,
+    pub properties: &'static [&'static str],
+    pub sources: &'static [&'static str],
 }
 
 impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
     /// Builds the list by calling each function in `groups`. `fixed` names the protocol's fixed variant.
-    pub(in crate::harness) fn of(fixed: &'static str, groups: &[fn(&mut Self)]) -> Self {
+    pub fn of(fixed: &'static str, groups: &[fn(&mut Self)]) -> Self {
         let mut list = Self { fixed, all: Vec::new() };
         for group in groups {
             group(&mut list);
@@ -43,21 +43,21 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
         list
     }
 
-    pub(in crate::harness) fn add(&mut self, tier: Tier, name: &'static str, bounds: B) -> &mut Scenario<M, B> {
+    pub fn add(&mut self, tier: Tier, name: &'static str, bounds: B) -> &mut Scenario<M, B> {
         let (runs, violations) = (Vec::new(), Vec::new());
         self.all.push(Scenario { name, tier, reason: None, walks: None, runs, violations, bounds, mixed: None });
         self.all.last_mut().expect("a scenario was just added")
     }
 
     /// Adds the least bounds, to which `hunt` adds work and faults.
-    pub(in crate::harness) fn with_general(mut self, bounds: B) -> Self {
+    pub fn with_general(mut self, bounds: B) -> Self {
         let fixed = self.fixed;
         self.add(Tier::Full, GENERAL, bounds).about("no work and no fault; `hunt` starts here").under(&[fixed]);
         self
     }
 
     /// Adds bounds with work and faults in which `kafka`, the variant of the latest release, violates nothing.
-    pub(in crate::harness) fn with_starters(mut self, kafka: &'static str, [first, latest]: [B; 2]) -> Self {
+    pub fn with_starters(mut self, kafka: &'static str, [first, latest]: [B; 2]) -> Self {
         self.add(Tier::Full, STARTER, first).about("work and faults, for stored question files").under(&[kafka]);
         self.add(Tier::Full, LATEST_STARTER, latest)
             .about("work and faults; start a question file here")
@@ -66,14 +66,14 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
     }
 
     /// The usual scenario for a mutant: planted in the fixed variant, and part of the default check.
-    pub(in crate::harness) fn case(&mut self, mutant: M, (name, bounds): (&'static str, B)) -> &mut Scenario<M, B> {
+    pub fn case(&mut self, mutant: M, (name, bounds): (&'static str, B)) -> &mut Scenario<M, B> {
         let fixed = self.fixed;
         self.add(Tier::Smoke, name, bounds).about(EXPOSES).mutant(fixed, mutant)
     }
 
     /// Panics if `model` does not know a variant, or a scenario is incomplete or has bounds that a user could not set, because
     /// these are our own tables.
-    pub(in crate::harness) fn configurations<P: Tunable<Mutant = M>>(
+    pub fn configurations<P: Tunable<Mutant = M>>(
         self,
         model: impl Fn(&'static str, M, &Scenario<M, B>) -> Option<P>,
     ) -> Vec<Configuration<P>>
@@ -128,35 +128,35 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
         controls
     }
 
-    pub(in crate::harness) fn violations(self) -> Vec<Violation<M>> {
+    pub fn violations(self) -> Vec<Violation<M>> {
         self.all.into_iter().flat_map(|scenario| scenario.violations).collect()
     }
 }
 
-pub(in crate::harness) const EXPOSES: &str = "small bounds that expose the mutant";
+pub const EXPOSES: &str = "small bounds that expose the mutant";
 const CONTROL: &str = "the bounds of a mutant, checked without it";
 
 impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
     /// Sets the description that `check --list` shows.
-    pub(in crate::harness) fn about(&mut self, reason: &'static str) -> &mut Self {
+    pub fn about(&mut self, reason: &'static str) -> &mut Self {
         self.reason = Some(reason);
         self
     }
 
     /// Adds one configuration per variant.
-    pub(in crate::harness) fn under(&mut self, variants: &[&'static str]) -> &mut Self {
+    pub fn under(&mut self, variants: &[&'static str]) -> &mut Self {
         self.runs.extend(variants.iter().map(|variant| (*variant, M::default())));
         self
     }
 
     /// Adds a configuration with `mutant` planted in `variant`.
-    pub(in crate::harness) fn mutant(&mut self, variant: &'static str, mutant: M) -> &mut Self {
+    pub fn mutant(&mut self, variant: &'static str, mutant: M) -> &mut Self {
         self.runs.push((variant, mutant));
         self
     }
 
     /// Requests a trace for each of `properties`, showing how the mutant that was added last violates it.
-    pub(in crate::harness) fn violates(&mut self, properties: &'static [&'static str]) -> &mut Self {
+    pub fn violates(&mut self, properties: &'static [&'static str]) -> &mut Self {
         let &(variant, mutant) = self.runs.last().expect("a mutant precedes its violations");
         let configuration = self.configuration(variant, mutant);
         self.violations.push(Violation { mutant, configuration, properties, sources: &[] });
@@ -164,18 +164,18 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenario<M, B> {
     }
 
     /// Sets the sources that the traces from the preceding `violates` call cite.
-    pub(in crate::harness) fn citing(&mut self, sources: &'static [&'static str]) -> &mut Self {
+    pub fn citing(&mut self, sources: &'static [&'static str]) -> &mut Self {
         self.violations.last_mut().expect("a violation precedes its sources").sources = sources;
         self
     }
 
-    pub(in crate::harness) fn with_broker(&mut self, broker: usize, variant: &'static str) -> &mut Self {
+    pub fn with_broker(&mut self, broker: usize, variant: &'static str) -> &mut Self {
         self.mixed = Some((broker, variant));
         self
     }
 
     /// Takes random walks instead of an exhaustive search.
-    pub(in crate::harness) fn sampled(&mut self, walks: Walks) -> &mut Self {
+    pub fn sampled(&mut self, walks: Walks) -> &mut Self {
         self.walks = Some(walks);
         self
     }

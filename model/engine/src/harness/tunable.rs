@@ -1,13 +1,13 @@
 //! What a protocol provides so that users can combine its variants, mutants and bounds freely.
 
 use fencepost_fixtures::trace::Protocol as TraceProtocol;
-pub(crate) use fencepost_fixtures::variants::design::Variant;
+pub use fencepost_fixtures::variants::design::Variant;
 use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 
-use crate::engine::events::Fault;
-use crate::engine::keys::Key;
-use crate::engine::protocol::{Catalogue, Configuration};
+use crate::events::Fault;
+use crate::keys::Key;
+use crate::protocol::{Catalogue, Configuration};
 
 pub trait Tunable: Catalogue {
     type Bounds: Clone;
@@ -54,11 +54,10 @@ pub trait Tunable: Catalogue {
 }
 
 /// The faults on a configuration's keys.
-pub(crate) fn faults_of<P: Tunable>(model: &P) -> Vec<Fault> {
+pub fn faults_of<P: Tunable>(model: &P) -> Vec<Fault> {
     P::keys(&mut model.bounds()).into_iter().flat_map(|key| key.about.faults).collect()
 }
 
-pub(crate) fn mutants<M: Copy + ToString + strum::VariantArray + strum::EnumMessage>() -> Vec<(M, String, &'static str)>
-{
+pub fn mutants<M: Copy + ToString + strum::VariantArray + strum::EnumMessage>() -> Vec<(M, String, &'static str)> {
     M::VARIANTS.iter().map(|mutant| (*mutant, mutant.to_string(), mutant.get_documentation().unwrap_or(""))).collect()
 }

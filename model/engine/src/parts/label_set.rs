@@ -20,7 +20,7 @@ impl<L: EnumSetType> LabelSet<L> {
     }
 
     #[inline]
-    pub(crate) fn mark_if(&mut self, applies: bool, label: L) {
+    pub fn mark_if(&mut self, applies: bool, label: L) {
         if applies {
             self.mark(label);
         }

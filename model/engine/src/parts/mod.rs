@@ -1,9 +1,8 @@
-//! What several models share. It has no rule of any protocol.
+//! The parts from which several specifications are built. They have no rule of any protocol.
 
-pub(crate) mod breaches;
+pub mod breaches;
 pub mod bugs;
-#[cfg(test)]
-pub(crate) mod corruption;
 pub mod label_set;
 pub mod one_actor;
+pub mod partitions;
 pub mod steps;

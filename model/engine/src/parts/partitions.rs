@@ -19,47 +19,55 @@ impl Partitions {
 
     /// Returns the set of partitions with indices `0..count`.
     #[must_use]
+    #[inline]
     pub fn first(count: u8) -> Self {
         Self((1 << count) - 1)
     }
 
     /// Returns the set that contains only partition `index`.
     #[must_use]
+    #[inline]
     pub fn one(index: u8) -> Self {
         Self(1 << index)
     }
 
     /// True if the set has no partitions.
     #[must_use]
+    #[inline]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
     /// True if the set contains partition `index`.
     #[must_use]
+    #[inline]
     pub fn contains(self, index: u8) -> bool {
         self.0 >> index & 1 == 1
     }
 
     /// True if this set is a subset of `others`.
     #[must_use]
+    #[inline]
     pub fn within(self, others: Self) -> bool {
         self.0 & !others.0 == 0
     }
 
     /// True if this set and `others` have a partition in common.
     #[must_use]
+    #[inline]
     pub fn meets(self, others: Self) -> bool {
         self.0 & others.0 != 0
     }
 
     /// Returns the partitions of this set that are not in `others`.
     #[must_use]
+    #[inline]
     pub fn minus(self, others: Self) -> Self {
         Self(self.0 & !others.0)
     }
 
     /// Returns the partition indices in ascending order.
+    #[inline]
     pub fn iter(self) -> impl Iterator<Item = u8> {
         let mut bits = self.0;
         std::iter::from_fn(move || {
@@ -75,6 +83,7 @@ impl Partitions {
 
 impl BitOr for Partitions {
     type Output = Self;
+    #[inline]
     fn bitor(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
@@ -82,6 +91,7 @@ impl BitOr for Partitions {
 
 impl BitAnd for Partitions {
     type Output = Self;
+    #[inline]
     fn bitand(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
@@ -89,6 +99,7 @@ impl BitAnd for Partitions {
 
 impl Not for Partitions {
     type Output = Self;
+    #[inline]
     fn not(self) -> Self {
         Self(!self.0 & 0xf)
     }
@@ -111,18 +122,21 @@ pub const TOPIC_U: u8 = 2;
 impl Topics {
     /// Returns the total number of partitions.
     #[must_use]
+    #[inline]
     pub fn count(self) -> u8 {
         self.t + self.u
     }
 
     /// Returns the subscription bit set that contains every existing topic.
     #[must_use]
+    #[inline]
     pub fn all(self) -> u8 {
         if self.u > 0 { TOPIC_T | TOPIC_U } else { TOPIC_T }
     }
 
     /// Returns all partitions of the topics in the bit set `subscription`.
     #[must_use]
+    #[inline]
     pub fn of(self, subscription: u8) -> Partitions {
         let mut partitions = Partitions::NONE;
         if subscription & TOPIC_T != 0 {

@@ -10,6 +10,7 @@
 ///
 /// A step is a case of the model's enum `Timer`, and `others` matches the cases of the other actors. The list must be in
 /// the order of that enum, because a stored path names a step by its position among the enabled ones.
+#[macro_export]
 macro_rules! steps {
     (
         $(#[$about_guards:meta])* $guards_visibility:vis fn $guards:ident($($read:tt)*) { $($guard_names:tt)* }
@@ -46,4 +47,4 @@ macro_rules! steps {
     };
 }
 
-pub(crate) use steps;
+pub use steps;

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::engine::path::Indices;
+use crate::path::Indices;
 
 /// A path that follows the plot.
 #[derive(Clone, Debug, Default)]
@@ -142,7 +142,7 @@ mod tests {
     use proptest::proptest;
 
     use super::*;
-    use crate::engine::comparison::at_rest;
+    use crate::comparison::at_rest;
 
     proptest! {
         #[test]

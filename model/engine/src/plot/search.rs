@@ -11,10 +11,10 @@ use hashbrown::HashTable;
 
 use super::graph::{Edge, Graph, Node, Run, narrow};
 use super::{Plot, State, Stepper, Turn};
-use crate::engine::flags::{PropertyFlags, ones};
-use crate::engine::limits::{Limits, Progress, StopReason};
-use crate::engine::runs::{Cost, Counted};
-use crate::engine::verbs::{By, Deviation, Move, Obstacle, Since};
+use crate::flags::{PropertyFlags, ones};
+use crate::limits::{Limits, Progress, StopReason};
+use crate::runs::{Cost, Counted};
+use crate::verbs::{By, Deviation, Move, Obstacle, Since};
 
 /// The memory is measured once per this many states.
 const STATES_PER_MEASUREMENT: usize = 4096;

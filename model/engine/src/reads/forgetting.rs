@@ -14,12 +14,12 @@
 //! shortest path stays the first. Only `Backlog` may remove steps, so no path comes from a search that uses it.
 
 use super::{Reads, declares_all};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{ActionOf, Envelope, World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::protocol::Protocol;
+use crate::world::{ActionOf, Envelope, World, WorldState};
 
 /// The part of a state in which a model may forget data.
-pub(crate) enum Piece<'a, P: Protocol> {
+pub enum Piece<'a, P: Protocol> {
     /// The state of the actor with this index.
     Actor(u8, &'a mut P::ActorState),
     /// A message that the step `cause` has just sent.
@@ -40,13 +40,13 @@ pub(crate) enum Piece<'a, P: Protocol> {
 
 /// What a search has to keep.
 #[derive(Clone, Copy)]
-pub(crate) struct Needs {
+pub struct Needs {
     /// The wanted properties, one bit each.
     pub(crate) properties: u64,
     /// The kinds of data that they read, one bit for each entry of [`Forgetting::readers`].
     pub(crate) data: u8,
     /// True if the names of a story's steps, and its obstacles, must stay the same too.
-    pub(crate) tells_story: bool,
+    pub tells_story: bool,
 }
 
 impl Needs {
@@ -54,27 +54,27 @@ impl Needs {
 
     /// True if a wanted property reads the data with this index in [`Forgetting::readers`].
     #[inline]
-    pub(crate) fn reads(self, data: usize) -> bool {
+    pub fn reads(self, data: usize) -> bool {
         self.data >> data & 1 == 1
     }
 
     /// The wanted ones of these properties.
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the cast selects bits")]
-    pub(crate) fn wanted(self, properties: u32) -> u32 {
+    pub fn wanted(self, properties: u32) -> u32 {
         properties & self.properties as u32
     }
 }
 
-pub(crate) type Forget<P> = fn(&P, Needs, Piece<'_, P>);
+pub type Forget<P> = fn(&P, Needs, Piece<'_, P>);
 
 /// A model's declaration of what it can forget. Lists of properties are their ids, separated by spaces.
-pub(crate) struct Forgetting<P: Protocol> {
-    pub(crate) forget: Option<Forget<P>>,
+pub struct Forgetting<P: Protocol> {
+    pub forget: Option<Forget<P>>,
     /// For each kind of data that only some properties need, those properties.
-    pub(crate) readers: &'static [&'static str],
+    pub readers: &'static [&'static str],
     /// If [`Piece::Backlog`] applies to this configuration, the properties that cannot be checked with it.
-    pub(crate) backlog_readers: Option<&'static str>,
+    pub backlog_readers: Option<&'static str>,
 }
 
 impl<P: Protocol> Default for Forgetting<P> {
@@ -84,19 +84,19 @@ impl<P: Protocol> Default for Forgetting<P> {
 }
 
 /// The properties in a list of ids, one bit each.
-pub(crate) fn bits_of<P: Protocol>(protocol: &P, ids: &str) -> u64 {
+pub fn bits_of<P: Protocol>(protocol: &P, ids: &str) -> u64 {
     let claims = protocol.properties().iter().enumerate();
     claims.filter(|(_, claim)| ids.split(' ').any(|id| id == claim.id)).map(|(index, _)| 1 << index).sum()
 }
 
 /// What a search evaluates for these properties: their violations, their antecedents, and every condition.
-pub(crate) fn flags_for<P: Protocol>(protocol: &P, properties: u64) -> PropertyFlags {
+pub fn flags_for<P: Protocol>(protocol: &P, properties: u64) -> PropertyFlags {
     let claims = u32::try_from(protocol.properties().len()).expect("each property has a bit");
     PropertyFlags { failed: properties, applied: properties | u64::MAX.unbounded_shl(claims) }
 }
 
 /// A model's function, with what one search needs.
-pub(crate) struct Forgetter<P: Protocol> {
+pub struct Forgetter<P: Protocol> {
     forget: Option<Forget<P>>,
     pub(crate) needs: Needs,
     /// The wanted step properties. A state records no other violation.

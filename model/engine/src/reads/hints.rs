@@ -1,7 +1,7 @@
 //! What a protocol can declare to make the symbolic search faster.
 
 use super::Forgetting;
-use crate::engine::protocol::Protocol;
+use crate::protocol::Protocol;
 
 type Merge<S> = fn(&mut S, &S);
 
@@ -21,16 +21,16 @@ pub struct Hints<P: Protocol> {
     pub merge_entries: Option<Merge<P::ActorState>>,
     /// The number of first actors between which many different sets of messages can be in flight. Saturation gives each
     /// pair of them a level.
-    pub(crate) peers: u8,
+    pub peers: u8,
     /// The properties that [`Protocol::step_violations`] can return, one bit each.
-    pub(crate) step_properties: u32,
+    pub step_properties: u32,
     /// The ids of the properties that hold or fail by the actors' views alone, separated by spaces. If there is one, the
     /// same must be true of every condition. An antecedent may read more.
-    pub(crate) by_actors: &'static str,
+    pub by_actors: &'static str,
     /// The ids of the properties that read only the first actor and one message at a time, separated by spaces. If there is
     /// one, a condition may be left only in a state without a message and without a busy timer.
-    pub(crate) one_by_one: &'static str,
-    pub(crate) forgetting: Forgetting<P>,
+    pub one_by_one: &'static str,
+    pub forgetting: Forgetting<P>,
 }
 
 impl<P: Protocol> Default for Hints<P> {

@@ -5,10 +5,10 @@ mod hints;
 
 use std::hash::Hash;
 
-pub(crate) use self::forgetting::{Forget, Forgetter, Forgetting, Needs, Piece, bits_of, flags_for};
+pub use self::forgetting::{Forget, Forgetter, Forgetting, Needs, Piece, bits_of, flags_for};
 pub use self::hints::Hints;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{ActionOf, Envelope};
+use crate::protocol::Protocol;
+use crate::world::{ActionOf, Envelope};
 
 /// What a function reads in addition to the acting actor's state and the event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

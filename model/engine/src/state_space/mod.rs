@@ -53,12 +53,12 @@ impl StateSpace {
     }
 
     /// For one actor with a large state and cheap steps.
-    pub(crate) fn replayed<P: Protocol>(protocol: &P) -> Self {
+    pub fn replayed<P: Protocol>(protocol: &P) -> Self {
         Self::new(searchable::replayed(protocol), Err(ONE_ACTOR))
     }
 
     /// For one actor whose steps cost more than decoding its state.
-    pub(crate) fn encoded<P: Encodable + Reads>(protocol: &P) -> Self {
+    pub fn encoded<P: Encodable + Reads>(protocol: &P) -> Self {
         let (explicit, forgetful) = searchable::encoded(protocol);
         Self { forgetful, ..Self::new(explicit, Err(ONE_ACTOR)) }
     }
@@ -74,7 +74,7 @@ impl StateSpace {
     }
 
     /// Like [`Self::replayed`], with the symbolic search and a lean explicit one. It suits actors whose states rarely repeat.
-    pub(crate) fn reducible<P: Reads + Reducible>(protocol: &P) -> Self {
+    pub fn reducible<P: Reads + Reducible>(protocol: &P) -> Self {
         let Some(forgetter) = Forgetter::new(protocol, u64::MAX) else {
             assert!(!protocol.is_unlimited(), "a budget of `any` needs the lean search, but {UNDECLARED}");
             return Self { symbolic: Err(UNDECLARED), ..Self::replayed(protocol) };
@@ -94,7 +94,7 @@ impl StateSpace {
     }
 
     /// For a configuration with one actor, no messages and no step violations, which lists its own successors.
-    pub(crate) fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Self {
+    pub fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Self {
         assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");
         Self::new(searchable::single(protocol), Err(ONE_ACTOR))
     }

@@ -8,14 +8,14 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::engine::flags::PropertyFlags;
-use crate::engine::limits::{Limits, Observer, Progress};
-use crate::engine::path::Indices;
-use crate::engine::protocol::Catalogue;
-use crate::engine::script::Script;
-use crate::engine::simulate::Random;
-use crate::engine::swarm::{self, Choice};
-use crate::engine::world::World;
+use crate::flags::PropertyFlags;
+use crate::limits::{Limits, Observer, Progress};
+use crate::path::Indices;
+use crate::protocol::Catalogue;
+use crate::script::Script;
+use crate::simulate::Random;
+use crate::swarm::{self, Choice};
+use crate::world::World;
 
 /// A search is large once it has this many states, which take less than 0.1 seconds.
 const LARGE_STATES: u64 = 40_000;

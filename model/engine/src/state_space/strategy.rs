@@ -6,10 +6,10 @@
 
 use super::StateSpace;
 use super::scout::Scout;
-use crate::engine::flags::PropertyFlags;
-use crate::engine::limits::{Limits, StopReason};
-use crate::engine::survey::{Request, SearchResult, Searchable, Strategy};
-use crate::engine::symbolic::{Findings, Share, Symbolic, Task};
+use crate::flags::PropertyFlags;
+use crate::limits::{Limits, StopReason};
+use crate::survey::{Request, SearchResult, Searchable, Strategy};
+use crate::symbolic::{Findings, Share, Symbolic, Task};
 
 /// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
 const RECOUNT_STATES: u64 = 20_000_000;

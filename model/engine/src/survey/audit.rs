@@ -7,12 +7,12 @@ use stateright::Model;
 use super::rest::Graph;
 use super::space::{Expand, LabelSets, Space, Successors, fingerprint, narrow};
 use super::{Request, SearchResult, Searchable};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::flags::ones;
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::path::{Indices, walk};
-use crate::engine::protocol::Protocol;
-use crate::engine::world::World;
+use crate::flags::PropertyFlags;
+use crate::flags::ones;
+use crate::limits::{Limits, Silent};
+use crate::path::{Indices, walk};
+use crate::protocol::Protocol;
+use crate::world::World;
 
 /// Panics unless the path's last state, and no earlier one, violates the property with this index.
 pub(super) fn verify<P: Protocol>(world: &World<P>, property: usize, path: &Indices) {
@@ -98,11 +98,7 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
 }
 
 /// Compares a lean search with the full one, up to the depth that `audited` has completed.
-pub(in crate::engine) fn compare_lean(
-    full: &dyn Searchable,
-    lean: &dyn Searchable,
-    audited: &SearchResult,
-) -> Result<(), String> {
+pub(crate) fn compare_lean(full: &dyn Searchable, lean: &dyn Searchable, audited: &SearchResult) -> Result<(), String> {
     let limits = Limits::default();
     let enough = |survey: &SearchResult| !audited.complete && survey.progress.depth >= audited.progress.depth;
     let [full, lean] = [full, lean].map(|space| {

@@ -6,13 +6,13 @@ use stateright::Model;
 use twox_hash::XxHash3_64;
 
 use super::space::{Expand, Key, LabelSets, Space, Successors};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::protocol::Protocol;
-use crate::engine::reads::{Forgetter, Piece};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::protocol::Protocol;
+use crate::reads::{Forgetter, Piece};
+use crate::world::{ActionOf, World, WorldState};
 
 /// A model that encodes its states much faster than serde can. `audit` checks that the encoding loses nothing.
-pub(crate) trait Encodable: Protocol {
+pub trait Encodable: Protocol {
     /// Equal states must have equal bytes.
     fn encode(state: &WorldState<Self>, bytes: &mut Writer<'_>);
     /// Overwrites another state of the same configuration.
@@ -25,17 +25,17 @@ const MOST_BYTES: usize = 1024;
 type Node = SmallVec<u8, INLINE_BYTES>;
 
 /// The unused part of a buffer.
-pub(crate) struct Writer<'a>(&'a mut [u8]);
+pub struct Writer<'a>(&'a mut [u8]);
 
 impl Writer<'_> {
     #[inline]
-    pub(crate) fn put<const N: usize>(&mut self, bytes: [u8; N]) {
+    pub fn put<const N: usize>(&mut self, bytes: [u8; N]) {
         let (room, rest) = std::mem::take(&mut self.0).split_first_chunk_mut().expect("a state fits the buffer");
         (*room, self.0) = (bytes, rest);
     }
 
     #[inline]
-    pub(crate) fn put_list<T: Copy, const N: usize>(&mut self, items: &[T], encode: impl Fn(T) -> [u8; N]) {
+    pub fn put_list<T: Copy, const N: usize>(&mut self, items: &[T], encode: impl Fn(T) -> [u8; N]) {
         self.put([u8::try_from(items.len()).expect("a state's lists are short")]);
         for item in items {
             self.put(encode(*item));
@@ -44,18 +44,18 @@ impl Writer<'_> {
 }
 
 /// The unread part of an encoded state.
-pub(crate) struct Reader<'a>(&'a [u8]);
+pub struct Reader<'a>(&'a [u8]);
 
 impl Reader<'_> {
     #[inline]
-    pub(crate) fn take<const N: usize>(&mut self) -> [u8; N] {
+    pub fn take<const N: usize>(&mut self) -> [u8; N] {
         let (bytes, rest) = self.0.split_first_chunk().expect("the search has encoded this state");
         self.0 = rest;
         *bytes
     }
 
     #[inline]
-    pub(crate) fn take_list<T, const INLINE: usize, const N: usize>(
+    pub fn take_list<T, const INLINE: usize, const N: usize>(
         &mut self,
         list: &mut SmallVec<T, INLINE>,
         decode: impl Fn([u8; N]) -> T,

@@ -7,13 +7,13 @@ use twox_hash::XxHash3_64;
 /// Mixes each field by itself, which suits a state of a few words.
 #[inline]
 pub(super) fn by_field(state: &impl Hash) -> u64 {
-    crate::engine::world::STATE_HASHER.hash_one(state)
+    crate::world::STATE_HASHER.hash_one(state)
 }
 
 const ROOM: usize = 512;
 
 /// Most fields of a state are single bytes. Collecting them first is several times faster than mixing each.
-pub(crate) struct Collector {
+pub struct Collector {
     /// The hash of the wider fields.
     words: u64,
     /// Beyond `ROOM`, the bytes overwrite each other, and the result is useless.
@@ -29,7 +29,7 @@ impl Collector {
 
     /// Returns a 64-bit hash of a state.
     #[inline]
-    pub(crate) fn hash_of(&mut self, state: &impl Hash) -> u64 {
+    pub fn hash_of(&mut self, state: &impl Hash) -> u64 {
         (self.words, self.length) = (0x243f_6a88_85a3_08d3, 0);
         state.hash(self);
         if self.length <= ROOM { self.finish() } else { by_field(state) }

@@ -42,10 +42,10 @@ use std::sync::atomic::AtomicUsize;
 
 pub(super) use self::audit::compare_lean;
 pub(crate) use self::cached::stepper::play;
-pub(crate) use self::encoded::{Encodable, Reader, Writer};
+pub use self::encoded::{Encodable, Reader, Writer};
 pub(super) use self::forgetting::Forgetful;
-pub(crate) use self::hasher::Collector;
-pub(crate) use self::reduced::Reducible;
+pub use self::hasher::Collector;
+pub use self::reduced::Reducible;
 pub(super) use self::searchable::Searchable;
 use self::space::StepAt;
 use super::flags::ones;

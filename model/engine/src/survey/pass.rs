@@ -16,10 +16,10 @@ use super::space::{Expand, Key, LabelSets, Recent, StepAt, Successors, narrow};
 use super::tree::Branches;
 use super::visited::{Mixed, SHARDS, Shard};
 use super::{Request, SearchResult, Searchable};
-use crate::engine::effort;
-use crate::engine::flags::PropertyFlags;
-use crate::engine::flags::ones;
-use crate::engine::limits::{Progress, StopReason};
+use crate::effort;
+use crate::flags::PropertyFlags;
+use crate::flags::ones;
+use crate::limits::{Progress, StopReason};
 
 /// States per task: few enough for their successors to stay in the processor's cache.
 const TASK_STATES: usize = 256;

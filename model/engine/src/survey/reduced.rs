@@ -6,12 +6,12 @@
 use super::hasher::Collector;
 use super::space::Key;
 use super::visited::with_budgets;
-use crate::engine::protocol::Protocol;
-use crate::engine::reads::Forgetter;
-use crate::engine::world::WorldState;
+use crate::protocol::Protocol;
+use crate::reads::Forgetter;
+use crate::world::WorldState;
 
-/// A model that forgets data in whole states ([`Piece::Whole`](crate::engine::reads::Piece::Whole)), and whose budgets can be compared.
-pub(crate) trait Reducible: Protocol {
+/// A model that forgets data in whole states ([`Piece::Whole`](crate::reads::Piece::Whole)), and whose budgets can be compared.
+pub trait Reducible: Protocol {
     /// A hash of everything but the budgets, and those at four bits each. `None` if no budget can run out. More budget
     /// must only add actions, and change no result of a property, an antecedent or a condition.
     fn identify(&self, reduced: &WorldState<Self>, hasher: &mut Collector) -> (u64, Option<u64>);

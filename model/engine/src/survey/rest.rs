@@ -4,8 +4,8 @@
 //! check, which is what a too strict [`Protocol::is_quiescent`] causes.
 
 use super::space::narrow;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{World, WorldState};
+use crate::protocol::Protocol;
+use crate::world::{World, WorldState};
 
 /// The steps between the states of a breadth-first search, which numbers and expands them in the same order.
 #[derive(Default)]

@@ -9,11 +9,11 @@ use super::single::Single;
 use super::space::Space;
 use super::uncached::Uncached;
 use super::{Request, SearchResult, audit, pass};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::path::Indices;
-use crate::engine::protocol::Protocol;
-use crate::engine::reads::{Forgetter, Reads, flags_for};
-use crate::engine::world::{World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::path::Indices;
+use crate::protocol::Protocol;
+use crate::reads::{Forgetter, Reads, flags_for};
+use crate::world::{World, WorldState};
 
 /// A small state is always queued whole.
 const fn is_small<P: Protocol>() -> bool {
@@ -26,7 +26,7 @@ const SHORT_QUEUE_BYTES: usize = 1 << 20;
 const LONG_QUEUE_BYTES: usize = 16 << 20;
 
 /// A representation of states, with its type hidden.
-pub(in crate::engine) trait Searchable {
+pub(crate) trait Searchable {
     fn search(&self, request: &Request<'_>, survey: &mut SearchResult);
     fn audit(&self, states: usize, rest: bool) -> Result<usize, String>;
     /// Takes a counterexample's steps without any cache, and panics unless they violate the property with this index.
@@ -54,7 +54,7 @@ impl<S: Space> Searchable for S {
     }
 }
 
-pub(in crate::engine) fn uncached<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
+pub(crate) fn uncached<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
     if const { is_small::<P>() } {
         Box::new(Uncached(World::new(protocol.clone())))
     } else {
@@ -62,27 +62,27 @@ pub(in crate::engine) fn uncached<P: Protocol>(protocol: &P) -> Box<dyn Searchab
     }
 }
 
-pub(in crate::engine) fn replayed<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
+pub(crate) fn replayed<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
     Box::new(Replayed::new(protocol, None, SHORT_QUEUE_BYTES))
 }
 
-pub(in crate::engine) fn reduced<P: Reducible>(protocol: &P, forgetter: Forgetter<P>) -> Box<dyn Searchable> {
+pub(crate) fn reduced<P: Reducible>(protocol: &P, forgetter: Forgetter<P>) -> Box<dyn Searchable> {
     Box::new(Replayed::new(protocol, Some(Reduction::new(forgetter)), LONG_QUEUE_BYTES))
 }
 
-pub(in crate::engine) fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Box<dyn Searchable> {
+pub(crate) fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Box<dyn Searchable> {
     Box::new(Single(World::new(protocol.clone())))
 }
 
 /// The full search, and those that forget data.
 type WithForgetful = (Box<dyn Searchable>, Option<Box<dyn Forgetful>>);
 
-pub(in crate::engine) fn encoded<P: Encodable + Reads>(protocol: &P) -> WithForgetful {
+pub(crate) fn encoded<P: Encodable + Reads>(protocol: &P) -> WithForgetful {
     let forgetful = forgetting::spaces(protocol, |world, forgetter| Box::new(Encoded(world, Some(forgetter))));
     (Box::new(Encoded(World::new(protocol.clone()), None)), forgetful)
 }
 
-pub(in crate::engine) fn cached<P: Reads>(protocol: &P) -> WithForgetful {
+pub(crate) fn cached<P: Reads>(protocol: &P) -> WithForgetful {
     let forgetful = forgetting::spaces(protocol, |world, forgetter| Box::new(Tables::new(world, Some(forgetter))));
     (Box::new(Tables::new(World::new(protocol.clone()), None)), forgetful)
 }

@@ -4,9 +4,9 @@
 //! the branches of one phase better than those of all phases in a row.
 
 use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::protocol::Protocol;
+use crate::world::{Action, ActionOf, World, WorldState};
 
 pub(super) struct Single<P: Protocol>(pub(super) World<P>);
 
@@ -81,19 +81,16 @@ impl<P: Protocol<ActorState: Copy>> Expand<P::ActorState> for Expander<'_, P> {
 
 #[cfg(test)]
 mod tests {
-    use crate::engine::limits::{Limits, Silent};
-    use crate::engine::protocol::Catalogue;
-    use crate::engine::state_space::StateSpace;
-    use crate::engine::survey::Request;
-    use crate::engine::survey::replayed::Replayed;
-    use crate::protocols::tla::{Tla, variants::Replication};
+    use crate::counters::Counters;
+    use crate::limits::{Limits, Silent};
+    use crate::state_space::StateSpace;
+    use crate::survey::Request;
+    use crate::survey::replayed::Replayed;
 
     /// The audit expands one state at a time, so it cannot see a result that goes to another state of the block.
     #[test]
     fn labels_and_violations_are_found_at_the_same_states_as_without_blocks() {
-        let mut all = Tla::<Replication>::configurations().into_iter();
-        let model =
-            all.find(|one| one.name == "replication/tla-parity/kip-320/2-2-2-2").expect("it is built in").protocol;
+        let model = Counters;
         let limits = Limits::default();
         let request = Request { label_states: usize::MAX, ..Request::new(&limits, &Silent) };
         let whole = StateSpace::uncached(&model).survey(&request);

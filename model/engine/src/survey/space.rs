@@ -6,9 +6,9 @@ use foldhash::HashMap;
 
 use super::hasher::by_field;
 use super::visited::home;
-use crate::engine::flags::PropertyFlags;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::protocol::Protocol;
+use crate::world::{World, WorldState};
 
 /// Identifies a state: either exactly, or by a fingerprint in the lower half.
 pub(super) type Key = u128;
@@ -125,7 +125,7 @@ impl Recent {
 
 /// A step, by the number of the state that it leaves and the index of its action.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::engine) struct StepAt {
+pub(crate) struct StepAt {
     pub(super) state: u32,
     pub(super) action: usize,
 }

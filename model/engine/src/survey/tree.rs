@@ -1,8 +1,8 @@
 //! How each state was first reached, in two bytes per state and one bit per step.
 
 use super::space::StepAt;
-use crate::engine::flags::ones;
-use crate::engine::path::Indices;
+use crate::flags::ones;
+use crate::path::Indices;
 
 /// The steps from some consecutive states.
 pub(super) struct Branches {
@@ -33,7 +33,7 @@ impl Branches {
 
 /// The breadth-first search tree, from which the shortest path to a state is rebuilt. State 0 is the initial state.
 #[derive(Default)]
-pub(in crate::engine) struct Tree {
+pub(crate) struct Tree {
     /// The blocks of steps in search order, each with the number of the first new state that it found.
     branches: Vec<(usize, Branches)>,
     found: usize,

@@ -3,9 +3,9 @@
 use stateright::Model;
 
 use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::protocol::Protocol;
+use crate::world::{ActionOf, World, WorldState};
 
 pub(super) struct Uncached<P: Protocol>(pub(super) World<P>);
 

@@ -14,9 +14,9 @@ use super::diagram::UNKNOWN;
 use super::levels::{Level, read_by};
 use super::memory::numbered_growth;
 use super::{Numbered, narrow, number};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::reads::{Forget, Forgetter, Hints, Needs, Piece, Reads, Scope};
-use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::reads::{Forget, Forgetter, Hints, Needs, Piece, Reads, Scope};
+use crate::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 
 /// An actor's state, and its copy of the actor that its timers read ([`UNKNOWN`] if there is none).
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

@@ -1,10 +1,10 @@
-//! Checks a protocol's [`Hints`](crate::engine::reads::Hints) by visiting the states of the symbolic search one by one.
+//! Checks a protocol's [`Hints`](crate::reads::Hints) by visiting the states of the symbolic search one by one.
 
 use super::judge::Judged;
 use super::shortest::Breadth;
 use super::{Kind, Search, Stop, Symbolic};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::limits::{Limits, Silent};
+use crate::flags::PropertyFlags;
+use crate::limits::{Limits, Silent};
 
 impl Symbolic {
     /// `within` has the explicit search's number of states within each depth. Returns the first difference in those depths.

@@ -10,9 +10,9 @@ use super::diagram::{EMPTY, Node};
 use super::judge::Views;
 use super::values::NOTHING;
 use super::{Search, Stop};
-use crate::engine::flags::PropertyFlags;
+use crate::flags::PropertyFlags;
 
-/// What the wanted properties read, according to [`Hints`](crate::engine::reads::Hints).
+/// What the wanted properties read, according to [`Hints`](crate::reads::Hints).
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Focus {
     #[default]

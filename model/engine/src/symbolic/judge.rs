@@ -14,7 +14,7 @@ use super::diagram::{EMPTY, END, Node, UNKNOWN};
 use super::focus::Focus;
 use super::values::Values;
 use super::{Search, Stop, narrow};
-use crate::engine::flags::{PropertyFlags, ones};
+use crate::flags::{PropertyFlags, ones};
 
 /// The time that the properties take for one state, in the unit of `Diagram::work`.
 const STATE_WORK: u64 = 16;

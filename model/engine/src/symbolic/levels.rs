@@ -8,7 +8,7 @@
 //! with channels       controller  A  B  AB  C  AC  BC
 //! ```
 
-use crate::engine::reads::Reads;
+use crate::reads::Reads;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Level {

@@ -11,8 +11,8 @@ use super::judge::Judged;
 use super::saturation::Moves;
 use super::values::{NOTHING, Values};
 use super::{Search, Stop};
-use crate::engine::flags::{PropertyFlags, ones};
-use crate::engine::path::Indices;
+use crate::flags::{PropertyFlags, ones};
+use crate::path::Indices;
 
 /// Stands for "any step of this level or below" where an operation is expected.
 const ANY_STEP: u32 = u32::MAX;

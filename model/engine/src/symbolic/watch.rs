@@ -1,8 +1,8 @@
 //! What the search does between units of work: it enforces the limits, and gives the breadth-first search its turns.
 
 use super::{Search, Stop};
-use crate::engine::effort;
-use crate::engine::limits::{StopReason, resident_bytes};
+use crate::effort;
+use crate::limits::{StopReason, resident_bytes};
 
 /// The work between two checks of the limits. It takes about two milliseconds.
 const WATCH_WORK: u64 = 1 << 15;

@@ -1,6 +1,6 @@
 //! Compares the tables (`Scene`) of two consecutive states, to show what a step changed.
 
-use crate::engine::scene::{Cell, Row, Scene};
+use crate::scene::{Cell, Row, Scene};
 
 /// Copies the cells that have disappeared into `new`, marked as removed.
 pub(super) fn keep_removed(old: &Scene, new: &mut Scene, step: usize) {

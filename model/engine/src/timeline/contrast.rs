@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Message, Timeline};
-use crate::engine::scene::{Cell, Event, Row};
+use crate::scene::{Cell, Event, Row};
 
 impl Timeline {
     /// The step from which this path and `fixed` differ until this one violates `property`. An earlier difference that

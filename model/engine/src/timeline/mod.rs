@@ -4,10 +4,10 @@ mod changes;
 mod contrast;
 
 use self::changes::{changes, keep_removed};
-use crate::engine::protocol::{Catalogue, Protocol, Walk};
-use crate::engine::repeat::Repetition;
-use crate::engine::scene::{Event, Harm, Scene, Status, last_step};
-use crate::engine::world::{Action, Envelope, World};
+use crate::protocol::{Catalogue, Protocol, Walk};
+use crate::repeat::Repetition;
+use crate::scene::{Event, Harm, Scene, Status, last_step};
+use crate::world::{Action, Envelope, World};
 
 /// A path, ready to be shown.
 ///
@@ -70,7 +70,7 @@ pub struct Violation {
 
 impl Timeline {
     /// Repeats a counterexample's actions in the fixed variant. The steps keep their numbers.
-    pub(crate) fn with_fix<P: Catalogue>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
+    pub fn with_fix<P: Catalogue>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
         let world = World::new(protocol.fixed()?.1);
         let actions: Vec<_> = walk.iter().filter_map(|(_, action)| *action).collect();
         Some(Self::new(&world.protocol, &Repetition::aligned(&world, &actions)))
@@ -101,7 +101,7 @@ fn lanes(actors: Vec<String>, scenes: &[Scene]) -> (Vec<String>, usize) {
 
 impl Timeline {
     /// A state without an action in the middle of `walk` stands for a step that is skipped.
-    pub(crate) fn new<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Self {
+    pub fn new<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Self {
         let world = World::new(protocol.clone());
         let scenes: Vec<_> = (0..walk.len()).map(|step| protocol.scene(&walk[..=step])).collect();
         let (lanes, first_actor) = lanes(protocol.lanes(), &scenes);

@@ -4,13 +4,13 @@ use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::{FencingRules, Release, RevocationSent, StaticRejoin};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
-use crate::protocols::fencing::Setting;
-use crate::protocols::fencing::bounds::MAX_SLOTS;
-use crate::protocols::fencing::fail_over::{MISSING, stores_assignment_epochs};
-use crate::protocols::fencing::labels::{Label, Labels};
-use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::fencing::reconciliation::reconcile;
+use crate::Setting;
+use crate::bounds::MAX_SLOTS;
+use crate::fail_over::{MISSING, stores_assignment_epochs};
+use crate::labels::{Label, Labels};
+use crate::mutant::Mutant;
+use crate::reconciliation::reconcile;
+use fencepost_engine::parts::partitions::Partitions;
 
 impl Coordinator {
     /// Handles a `ConsumerGroupHeartbeat` with an epoch of 0 or more. An error leaves the state unchanged.

@@ -4,12 +4,12 @@ use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::{FencingRules, StaticLeave};
 
 use super::{ABSENT, AWAY, Coordinator, Member};
-use crate::protocols::fencing::Setting;
-use crate::protocols::fencing::bounds::MAX_SLOTS;
-use crate::protocols::fencing::fail_over::{MISSING, stores_assignment_epochs};
-use crate::protocols::fencing::labels::{Label, Labels};
-use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::partitions::Partitions;
+use crate::Setting;
+use crate::bounds::MAX_SLOTS;
+use crate::fail_over::{MISSING, stores_assignment_epochs};
+use crate::labels::{Label, Labels};
+use crate::mutant::Mutant;
+use fencepost_engine::parts::partitions::Partitions;
 
 impl Coordinator {
     /// Handles a heartbeat with the epoch -1 or -2, and returns the epoch of its response.

@@ -1,15 +1,15 @@
 //! Corrupts each response in turn, and requires that a property notices.
 
-use crate::harness::shared::corruptions::Case::{self, Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Fencing;
+use crate::actors::{Broker, Effect, Input};
+use crate::consumer::Consumer;
+use crate::message::{Msg, Timer};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_unit_tests::corruptions::Case::{self, Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::harness::shared::corruptions::check;
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{Broker, Effect, Input};
-use crate::protocols::fencing::consumer::Consumer;
-use crate::protocols::fencing::message::{Msg, Timer};
-use crate::protocols::fencing::partitions::Partitions;
+use fencepost_unit_tests::corruptions::check;
 
 use fencepost_fixtures::KafkaError;
 

@@ -3,16 +3,16 @@
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::Release;
 
-use crate::engine::events::{Eventful, Fault, Marks};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::last_step;
-use crate::engine::world::{Action, ActionOf, Envelope, WorldState};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{ActorState, Broker, Input, Role};
-use crate::protocols::fencing::labels::Label;
-use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
-use crate::protocols::fencing::partitions::Partitions;
+use crate::Fencing;
+use crate::actors::{ActorState, Broker, Input, Role};
+use crate::labels::Label;
+use crate::message::{Heartbeat, Msg, Timer};
+use fencepost_engine::events::{Eventful, Fault, Marks};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::last_step;
+use fencepost_engine::world::{Action, ActionOf, Envelope, WorldState};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

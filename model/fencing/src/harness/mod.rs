@@ -1,4 +1,4 @@
-//! Checks and shows the model [`fencing`](crate::protocols::fencing).
+//! Checks and shows the model [`fencing`](crate).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -18,3 +18,14 @@ pub mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;
+
+use fencepost_engine::compiled::Compiled;
+use fencepost_engine::state_space::StateSpace;
+
+use crate::Fencing;
+
+/// The searches, which this crate optimises.
+pub static COMPILED: Compiled<Fencing> = Compiled::with_stories(StateSpace::cached);
+
+/// The titles of the generated traces.
+pub const TITLES: &str = include_str!("titles.txt");

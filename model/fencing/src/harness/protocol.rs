@@ -3,20 +3,20 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::condition::Condition;
-use crate::engine::events::Events;
-use crate::engine::fairness::Fairness;
-use crate::engine::outcome::{self, Impact, violates};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::verbs::Verbs;
-use crate::engine::world::{ActionOf, World, WorldState};
-use crate::protocols::fencing::actors::{self, Actor, ActorState, Actors, Role};
-use crate::protocols::fencing::consumer::Consumer;
-use crate::protocols::fencing::labels::NAMES;
-use crate::protocols::fencing::message::{Msg, Timer};
-use crate::protocols::fencing::producer::Producer;
-use crate::protocols::fencing::{Fencing, next, properties};
+use crate::actors::{self, Actor, ActorState, Actors, Role};
+use crate::consumer::Consumer;
+use crate::labels::NAMES;
+use crate::message::{Msg, Timer};
+use crate::producer::Producer;
+use crate::{Fencing, next, properties};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::events::Events;
+use fencepost_engine::fairness::Fairness;
+use fencepost_engine::outcome::{self, Impact, violates};
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::verbs::Verbs;
+use fencepost_engine::world::{ActionOf, World, WorldState};
 
 impl Protocol for Fencing {
     type Msg = Msg;

@@ -2,18 +2,18 @@
 
 use fencepost_fixtures::variants::ClientRule;
 
-use crate::engine::verbs::By::{self, Check, Limit, NoEffect, Story};
-use crate::engine::verbs::{Move, Obstacle, Verbs, named};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::fencing::actors::Role;
-use crate::protocols::fencing::bounds::Bounds;
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::{AWAY, Phase};
-use crate::protocols::fencing::message::{Msg, Timer};
-use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::fencing::producer::Stage;
-use crate::protocols::fencing::{Fencing, Setting};
+use crate::actors::Role;
+use crate::bounds::Bounds;
+use crate::consumer::{Consumer, Life};
+use crate::coordinator::{AWAY, Phase};
+use crate::message::{Msg, Timer};
+use crate::mutant::Mutant;
+use crate::producer::Stage;
+use crate::{Fencing, Setting};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::verbs::By::{self, Check, Limit, NoEffect, Story};
+use fencepost_engine::verbs::{Move, Obstacle, Verbs, named};
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 type State = WorldState<Fencing>;
 

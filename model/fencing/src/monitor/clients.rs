@@ -2,14 +2,14 @@
 
 use fencepost_fixtures::KafkaError;
 
-use crate::protocols::fencing::actors::Input;
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::message::{Msg, Timer};
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::fencing::producer::{Producer, Stage};
-use crate::protocols::fencing::properties::bit::S19;
-use crate::protocols::fencing::{Setting, next};
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::actors::Input;
+use crate::consumer::{Consumer, Life};
+use crate::message::{Msg, Timer};
+use crate::producer::{Producer, Stage};
+use crate::properties::bit::S19;
+use crate::{Setting, next};
+use fencepost_engine::parts::breaches::{Breaches, require};
+use fencepost_engine::parts::partitions::Partitions;
 
 pub(super) fn check_consumer(
     setting: &Setting,

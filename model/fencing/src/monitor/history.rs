@@ -2,22 +2,22 @@
 //! `commits-survive-fail-over` (S10).
 
 use super::{record, response};
-use crate::protocols::fencing::Setting;
-use crate::protocols::fencing::actors::{Broker, Effect, Input};
-use crate::protocols::fencing::bounds::Bounds;
-use crate::protocols::fencing::consumer::Consumer;
-use crate::protocols::fencing::coordinator::Coordinator;
-use crate::protocols::fencing::message::{Msg, Timer};
-use crate::protocols::fencing::partitions::{MAX_PARTITIONS, Partitions};
+use crate::Setting;
+use crate::actors::{Broker, Effect, Input};
+use crate::bounds::Bounds;
+use crate::consumer::Consumer;
+use crate::coordinator::Coordinator;
+use crate::message::{Msg, Timer};
+use fencepost_engine::parts::partitions::{MAX_PARTITIONS, Partitions};
 
 impl Coordinator {
-    pub(in crate::protocols::fencing) fn without_history(&self) -> Self {
+    pub(crate) fn without_history(&self) -> Self {
         Self { fetched: Partitions::NONE, acknowledged: [0; MAX_PARTITIONS], ..*self }
     }
 }
 
 /// Records which owners have fetched their offsets, and which commits have been acknowledged.
-pub(in crate::protocols::fencing) fn observe_broker(
+pub(crate) fn observe_broker(
     setting: &Setting,
     before: &Coordinator,
     input: Input,
@@ -73,7 +73,7 @@ fn fetch_survives(before: &Coordinator, after: &Coordinator, partition: u8) -> b
 
 /// Removes a commit's offset and response if no later step reads them, which saves states. `committed` has the offsets
 /// from before the commit.
-pub(in crate::protocols::fencing) fn omit_untracked(
+pub(crate) fn omit_untracked(
     bounds: &Bounds,
     committed: [u8; MAX_PARTITIONS],
     effect: &mut Effect,
@@ -91,12 +91,7 @@ pub(in crate::protocols::fencing) fn omit_untracked(
 }
 
 /// Counts the client's releases of each partition, and puts the counts into a commit that it sends.
-pub(in crate::protocols::fencing) fn observe_consumer(
-    setting: &Setting,
-    before: &Consumer,
-    sent: &mut Option<Msg>,
-    after: &mut Consumer,
-) {
+pub(crate) fn observe_consumer(setting: &Setting, before: &Consumer, sent: &mut Option<Msg>, after: &mut Consumer) {
     if !setting.bounds.grip {
         return;
     }

@@ -1,11 +1,11 @@
 //! Checks `heartbeat-takes-effect` (S16): what a heartbeat, a leave or a timeout does to the group.
 
 use super::{Step, is_in_step, record, resident, response};
-use crate::protocols::fencing::actors::Input;
-use crate::protocols::fencing::coordinator::{AWAY, Member};
-use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
-use crate::protocols::fencing::properties::bit::S16;
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::actors::Input;
+use crate::coordinator::{AWAY, Member};
+use crate::message::{Heartbeat, Msg, Timer};
+use crate::properties::bit::S16;
+use fencepost_engine::parts::breaches::{Breaches, require};
 
 impl Step<'_> {
     pub(super) fn check_membership(&self, found: &mut Breaches) {

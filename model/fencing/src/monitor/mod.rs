@@ -16,8 +16,8 @@ use super::message::{Heartbeat, Msg};
 use super::properties::bit::{S17, S19};
 use super::words;
 use super::{Fencing, Setting, next};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::shared::breaches::{Breaches, require};
+use fencepost_engine::parts::breaches::{Breaches, require};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 /// One step of the coordinator.
 struct Step<'a> {

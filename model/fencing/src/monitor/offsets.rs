@@ -5,13 +5,13 @@ use std::fmt;
 use fencepost_fixtures::KafkaError;
 
 use super::{Step, response};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{Broker, Input};
-use crate::protocols::fencing::commit::NO_MEMBER;
-use crate::protocols::fencing::coordinator::{Coordinator, Member};
-use crate::protocols::fencing::message::{Commit, Msg, Timer};
-use crate::protocols::fencing::properties::bit::{S14, S15, S18};
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::Fencing;
+use crate::actors::{Broker, Input};
+use crate::commit::NO_MEMBER;
+use crate::coordinator::{Coordinator, Member};
+use crate::message::{Commit, Msg, Timer};
+use crate::properties::bit::{S14, S15, S18};
+use fencepost_engine::parts::breaches::{Breaches, require};
 
 /// What clients can learn about a partition's offset. Each number is a commit's id, or 0 for none.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,13 +4,13 @@ use fencepost_fixtures::KafkaError;
 
 use super::offsets::Offset;
 use super::{Step, is_in_step, resident, waiting};
-use crate::protocols::fencing::actors::Input;
-use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member};
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
-use crate::protocols::fencing::next;
-use crate::protocols::fencing::properties::bit::{S8, S10, S17};
-use crate::protocols::shared::breaches::{Breaches, require};
+use crate::actors::Input;
+use crate::coordinator::{AWAY, Coordinator, Member};
+use crate::fail_over::MISSING;
+use crate::message::{Heartbeat, Msg, Timer};
+use crate::next;
+use crate::properties::bit::{S8, S10, S17};
+use fencepost_engine::parts::breaches::{Breaches, require};
 
 /// What a request and its response have in common.
 #[derive(PartialEq, Eq)]

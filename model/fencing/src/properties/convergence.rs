@@ -5,14 +5,14 @@ use fencepost_fixtures::variants::Release;
 
 use super::in_flight::{accepted, probe};
 use super::{NO_TIMEOUT, State, clients, member_of, now};
-use crate::engine::world::World;
-use crate::protocols::fencing::actors::{COORDINATOR, Input};
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::{AWAY, Phase};
-use crate::protocols::fencing::fail_over::rules_of;
-use crate::protocols::fencing::message::Timer;
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::fencing::{Fencing, next};
+use crate::actors::{COORDINATOR, Input};
+use crate::consumer::{Consumer, Life};
+use crate::coordinator::{AWAY, Phase};
+use crate::fail_over::rules_of;
+use crate::message::Timer;
+use crate::{Fencing, next};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::world::World;
 
 /// True for a timer that must fire before the group is quiescent. A session timeout depends on its member.
 pub(crate) fn is_owed(timer: Timer, settles: bool) -> bool {

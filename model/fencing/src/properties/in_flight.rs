@@ -9,13 +9,13 @@
 use fencepost_fixtures::variants::ClientRule;
 
 use super::{State, member_of, now};
-use crate::engine::world::{Envelope, World};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::consumer::Life;
-use crate::protocols::fencing::coordinator::{AWAY, Coordinator};
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::message::{Commit, Msg};
-use crate::protocols::fencing::partitions::Partitions;
+use crate::Fencing;
+use crate::consumer::Life;
+use crate::coordinator::{AWAY, Coordinator};
+use crate::fail_over::MISSING;
+use crate::message::{Commit, Msg};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::world::{Envelope, World};
 
 /// Returns the commits in flight to the coordinator. The flag is true for a transactional commit.
 pub fn commits(state: &State) -> impl Iterator<Item = (Commit, bool)> + '_ {

@@ -25,9 +25,9 @@ use super::coordinator::{Coordinator, Member};
 use super::fail_over::MISSING;
 use super::message::Msg;
 use super::partitions::Partitions;
-use crate::engine::condition::Condition;
-use crate::engine::protocol::{Claim, Protocol};
-use crate::engine::world::WorldState;
+use fencepost_engine::condition::Condition;
+use fencepost_engine::protocol::{Claim, Protocol};
+use fencepost_engine::world::WorldState;
 
 type State = WorldState<Fencing>;
 

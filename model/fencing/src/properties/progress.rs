@@ -1,12 +1,12 @@
 //! What a group must achieve once the faults stop (`work-ends`).
 
 use super::State;
-use crate::engine::fairness::{Fairness, Timers, first_unmet};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{Actors, COORDINATOR};
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::Phase;
-use crate::protocols::fencing::message::Timer;
+use crate::Fencing;
+use crate::actors::{Actors, COORDINATOR};
+use crate::consumer::{Consumer, Life};
+use crate::coordinator::Phase;
+use crate::message::Timer;
+use fencepost_engine::fairness::{Fairness, Timers, first_unmet};
 
 pub(crate) const FAIRNESS: Fairness<Fencing> = Fairness { rounds: 96, is_routine, timeouts, has_room: |_| true, unmet };
 

@@ -3,14 +3,14 @@
 
 use super::in_flight::{accepts, probe};
 use super::{State, bit, clients, now};
-use crate::engine::world::{Action, ActionOf};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::COORDINATOR;
-use crate::protocols::fencing::consumer::Life;
-use crate::protocols::fencing::coordinator::{AWAY, Coordinator};
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
-use crate::protocols::fencing::monitor;
+use crate::Fencing;
+use crate::actors::COORDINATOR;
+use crate::consumer::Life;
+use crate::coordinator::{AWAY, Coordinator};
+use crate::fail_over::MISSING;
+use crate::message::{Heartbeat, Msg, Timer};
+use crate::monitor;
+use fencepost_engine::world::{Action, ActionOf};
 
 /// Returns the properties that a step violates, as a mask of [`bit`] values.
 #[must_use]

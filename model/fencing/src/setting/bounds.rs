@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::variants::Release;
 
-use crate::protocols::fencing::partitions::Topics;
+use fencepost_engine::parts::partitions::Topics;
 
 /// The maximum number of member ids in a configuration. Each restart of a static member uses another id.
 pub const MAX_SLOTS: usize = 4;

@@ -7,7 +7,7 @@ use fencepost_fixtures::variants::FencingRules;
 
 use self::bounds::Bounds;
 use self::mutant::Mutant;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// Everything that defines a run. Each actor holds it, and it never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

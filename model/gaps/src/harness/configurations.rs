@@ -3,14 +3,14 @@
 use serde_json::json;
 
 use super::events::Event;
-use crate::engine::keys::{Key, within};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::harness::shared::scenario::Scenarios;
-use crate::harness::shared::tunable::{Tunable, Variant, mutants};
-use crate::protocols::gaps::Gaps;
-use crate::protocols::gaps::setting::{Bounds, Budget, Mutant, Rules, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::Gaps;
+use crate::setting::{Bounds, Budget, Mutant, Rules, Setting};
+use fencepost_engine::harness::scenario::Scenarios;
+use fencepost_engine::harness::tunable::{Tunable, Variant, mutants};
+use fencepost_engine::keys::{Key, within};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
 
 pub const KAFKA: &str = "kafka-4.4";
 pub const FIXED: &str = "gaps-closed";

@@ -1,17 +1,17 @@
 //! Each wrong response or effect violates a property.
 
-use crate::harness::shared::corruptions::Case::{self, Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Gaps;
+use crate::cluster::{Cluster, Step};
+use crate::log::{Log, Offset};
+use fencepost_unit_tests::corruptions::Case::{self, Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::gaps::Gaps;
-use crate::protocols::gaps::cluster::{Cluster, Step};
-use crate::protocols::gaps::log::{Log, Offset};
 
 const REQUESTS: &str = "log-follows-requests";
 
 fn check(bounds: &str, cases: &[Case<Cluster, Step, Option<Offset>>]) {
-    crate::harness::shared::corruptions::check::<Gaps, _, _, _>(&format!("gaps/fixed/general:{bounds}"), cases);
+    fencepost_unit_tests::corruptions::check::<Gaps, _, _, _>(&format!("gaps/fixed/general:{bounds}"), cases);
 }
 
 /// A case that changes the acting broker's log after the steps that match `$step`.

@@ -1,15 +1,15 @@
 //! The faults of a log with gaps.
 
-use crate::engine::events::{Eventful, Fault, Marks};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::last_step;
-use crate::engine::world::ActionOf;
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::gaps::Gaps;
-use crate::protocols::gaps::cluster::{Cluster, Step};
-use crate::protocols::gaps::fetch::Response;
-use crate::protocols::gaps::labels::{Label, Labels};
-use crate::protocols::shared::one_actor::step_of;
+use crate::Gaps;
+use crate::cluster::{Cluster, Step};
+use crate::fetch::Response;
+use crate::labels::{Label, Labels};
+use fencepost_engine::events::{Eventful, Fault, Marks};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::last_step;
+use fencepost_engine::world::ActionOf;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

@@ -1,14 +1,14 @@
 //! The paths that become traces: each decision on a log with gaps, and each finding's and mutant's counterexample.
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::harness::gaps::configurations::{KAFKA, scenarios};
-use crate::harness::shared::goal_list::parsed;
-use crate::protocols::gaps::labels::Label::{
+use crate::harness::configurations::{KAFKA, scenarios};
+use crate::labels::Label::{
     self, AbortedRecordRemoved, AppendsAfterGap, AppendsEmptyBatch, BatchRemoved, BatchThinned, Diverging,
     EpochUnknown, EpochsDropped, FollowsLogStart, RestartsAtBatch, RestartsAtLogStart, StartInsideBatch,
     StartInsideGap, TruncatesBelowLogStart, TruncatesInsideBatch,
 };
-use crate::protocols::gaps::setting::Mutant;
+use crate::setting::Mutant;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::protocol::{Aim, Goal};
 
 /// The end of a trace's id, its configuration, the labels of its last step, and its title.
 #[rustfmt::skip]

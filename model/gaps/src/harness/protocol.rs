@@ -2,51 +2,78 @@
 
 use std::fmt;
 
-use super::display;
-use crate::engine::condition::Condition;
-use crate::engine::outcome::{Impact, Role, Service, violates};
-use crate::engine::protocol::{Claim, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{World, WorldState};
-use crate::protocols::gaps::cluster::{Cluster, Step};
-use crate::protocols::gaps::labels::{Label, Labels};
-use crate::protocols::gaps::setting::Setting;
-use crate::protocols::gaps::{Gaps, properties};
-use crate::protocols::shared::one_actor::ClusterModel;
+use fencepost_engine::events::Events;
+use strum::VariantNames;
 
-impl ClusterModel for Setting {
-    type Cluster = Cluster;
-    type Step = Step;
-    type Label = Label;
+use super::display;
+use crate::cluster::{Cluster, Step};
+use crate::labels::Label;
+use crate::{Gaps, Node, properties};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::outcome::{Impact, Role, Service, violates};
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::world::{ActionOf, World, WorldState};
+
+impl Protocol for Gaps {
+    type Msg = ();
+    type Timer = Step;
+    type ActorState = Cluster;
+    type Actor = Node;
+    type Actors = Cluster;
 
     const NAME: &'static str = "gaps";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
-    fn initial(&self) -> Cluster {
-        Cluster::new(self)
+    fn actors(&self) -> &[Node] {
+        std::slice::from_ref(&self.node)
     }
 
-    fn steps(&self, cluster: &Cluster) -> impl AsRef<[Step]> {
-        cluster.steps(self)
+    fn pack(&self, mut states: Vec<Cluster>) -> Cluster {
+        states.remove(0)
     }
 
-    fn take(&self, cluster: &mut Cluster, step: Step) -> Labels {
-        cluster.take(self, step)
+    fn actor_state(&self, cluster: &Cluster, _: u8) -> Cluster {
+        cluster.clone()
     }
 
-    fn properties() -> &'static [Claim<Gaps>] {
+    fn set_actor_state(&self, cluster: &mut Cluster, _: u8, state: Cluster) {
+        *cluster = state;
+    }
+
+    fn timers(&self, cluster: &Cluster, _: u8, each: &mut dyn FnMut(Step)) {
+        cluster.steps(self.setting()).iter().copied().for_each(each);
+    }
+
+    #[inline]
+    fn handle_in_place(&self, before: &Cluster, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        after.actors.take(self.setting(), step_of(action));
+        self.events.record(self, before, action, &after.actors);
+        true
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
         properties::CLAIMS
     }
 
-    fn conditions() -> &'static [Condition<Gaps>] {
-        properties::CONDITIONS
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.is_unconditional { &[] } else { properties::CONDITIONS }
     }
 
-    fn step_violations(before: &Cluster, step: Step, after: &Cluster) -> u32 {
-        properties::step_violations(before, step, after)
+    fn without_conditions(&self) -> Self {
+        Self { is_unconditional: true, ..self.clone() }
     }
 
-    fn role(step: Step) -> Role {
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        properties::step_violations(&before.actors, step_of(action), &after.actors)
+    }
+
+    fn role(step: &Step) -> Role {
         match step {
             Step::Fetch(_) => Role::Due,
             // The rules decide whether these change anything.
@@ -55,42 +82,56 @@ impl ClusterModel for Setting {
         }
     }
 
-    fn outcome(world: &World<Gaps>, state: &WorldState<Gaps>) -> Impact {
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
         let (log, history) = (state.actors.leader_log(), &state.actors.history);
         Impact { acknowledged: (history.end() > 0).into(), ..Impact::losing(violates(world, state, "G1")) }
             .with(Service::Writes, log.high_watermark == log.end)
     }
 
-    fn describe_state(cluster: &Cluster, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        display::state(cluster, formatter)
+    fn label_names(&self) -> &'static [&'static str] {
+        Label::VARIANTS
     }
 
-    fn describe_action(step: Step) -> String {
-        display::action(step)
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        before.actors.clone().take(self.setting(), step_of(action)).numbers()
     }
 
-    fn describe_step(&self, before: &Cluster, step: Step, _: &Cluster) -> String {
-        [vec![display::action(step)], display::outcome(self, before, step)].concat().join("; ")
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::state(&state.actors, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::action(step_of(action))
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> String {
+        let step = step_of(action);
+        [vec![display::action(step)], display::outcome(self.setting(), &before.actors, step)].concat().join("; ")
+    }
+
+    fn actor_name(&self, _: u8) -> String {
+        "cluster".to_owned()
     }
 
     fn lanes(&self) -> Vec<String> {
-        (0..self.bounds.brokers).map(display::broker).collect()
+        (0..self.setting().bounds.brokers).map(display::broker).collect()
     }
 
-    fn broker(step: Step) -> Option<u8> {
-        step.broker()
+    /// The scene names the leader, which takes every step that has no broker of its own.
+    fn lane_of_timer(&self, _: u8, step: &Step) -> u8 {
+        step.broker().unwrap_or(0)
     }
 
-    fn scene(&self, walk: &Walk<Gaps>) -> Scene {
-        display::scene(self, walk)
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene(self.setting(), walk)
     }
 
-    fn harm(&self, walk: &Walk<Gaps>, property: &str) -> Option<Harm> {
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
         if property == "G1"
             && let Some(harm) = display::unrequested_deletion(walk)
         {
             return Some(harm);
         }
-        display::harm(self, &walk.last()?.0.actors, property)
+        display::harm(self.setting(), &walk.last()?.0.actors, property)
     }
 }

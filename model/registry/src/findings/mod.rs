@@ -1,4 +1,4 @@
-//! The bugs that fencepost has found in released Kafka. Each has a data file in `model/core/findings`, which `build.rs`
+//! The bugs that fencepost has found in released Kafka. Each has a data file in `fixtures/bugs/findings`, which `build.rs`
 //! embeds. The README there describes the keys.
 
 mod classes;

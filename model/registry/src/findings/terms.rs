@@ -1,6 +1,6 @@
-//! Conditions on a model's bounds. `model/core/findings/README.md` gives the syntax.
+//! Conditions on a model's bounds. `fixtures/bugs/findings/README.md` gives the syntax.
 
-use crate::engine::keys::ANY_NAME;
+use fencepost_engine::keys::ANY_NAME;
 
 /// True if the values meet all the terms in `terms`. A term about a key without a value is met.
 pub fn meet(terms: &str, value_of: &dyn Fn(&str) -> Option<String>) -> bool {

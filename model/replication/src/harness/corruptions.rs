@@ -1,17 +1,17 @@
 //! Corrupts each response of the replication model, to show that a property judges it.
 
-use crate::harness::shared::corruptions::Case::{Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::{
+use crate::Replication;
+use crate::broker::{Broker, Effect};
+use crate::controller::{Controller, Ruling};
+use crate::epochs::EpochEnd;
+use crate::log::{Log, Offset, Record};
+use crate::message::{Altered, Fetched, Msg, Refusal, Timer};
+use crate::step::Input;
+use fencepost_unit_tests::corruptions::Case::{Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::harness::shared::corruptions::check;
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::broker::{Broker, Effect};
-use crate::protocols::replication::controller::{Controller, Ruling};
-use crate::protocols::replication::epochs::EpochEnd;
-use crate::protocols::replication::log::{Log, Offset, Record};
-use crate::protocols::replication::message::{Altered, Fetched, Msg, Refusal, Timer};
-use crate::protocols::replication::step::Input;
+use fencepost_unit_tests::corruptions::check;
 
 const PRODUCE: &str = "produce-response-correct";
 const REPLICA: &str = "replica-response-correct";
@@ -173,7 +173,7 @@ fn elections_are_judged() {
             }),
             Violates(ErrorForSuccess, CONTROLLER, |_, input, _, after| {
                 if *input == Input::Timer(Timer::Fence(0)) {
-                    after.now.leader = crate::protocols::replication::controller::NOBODY;
+                    after.now.leader = crate::controller::NOBODY;
                 }
             }),
             Violates(ShiftedNumber, CONTROLLER, |_, input, _, after| {

@@ -1,16 +1,16 @@
 //! The faults of the replication model, and the events that triggers name.
 
-use crate::engine::events::{Eventful, Fault, Marks, Steps};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::last_step;
-use crate::engine::world::{Action, ActionOf, World};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::actors::ActorState;
-use crate::protocols::replication::labels::Label;
-use crate::protocols::replication::log::UNDEFINED;
-use crate::protocols::replication::message::{Election, Timer};
-use crate::protocols::replication::properties::steps_to_rest;
+use crate::Replication;
+use crate::actors::ActorState;
+use crate::labels::Label;
+use crate::log::UNDEFINED;
+use crate::message::{Election, Timer};
+use crate::properties::steps_to_rest;
+use fencepost_engine::events::{Eventful, Fault, Marks, Steps};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::last_step;
+use fencepost_engine::world::{Action, ActionOf, World};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

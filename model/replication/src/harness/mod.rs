@@ -1,4 +1,4 @@
-//! Checks and shows the model [`replication`](crate::protocols::replication).
+//! Checks and shows the model [`replication`](crate).
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,
@@ -15,3 +15,14 @@ mod goals;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;
+
+use fencepost_engine::compiled::Compiled;
+use fencepost_engine::state_space::StateSpace;
+
+use crate::Replication;
+
+/// The searches, which this crate optimises.
+pub static COMPILED: Compiled<Replication> = Compiled::with_stories(StateSpace::cached);
+
+/// The titles of the generated traces.
+pub const TITLES: &str = include_str!("titles.txt");

@@ -3,20 +3,20 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::condition::Condition;
-use crate::engine::events::Events;
-use crate::engine::fairness::Fairness;
-use crate::engine::outcome::{Impact, Role, Service, violates};
-use crate::engine::protocol::{Claim, Protocol, Walk};
-use crate::engine::scene::{Harm, Scene, last_step};
-use crate::engine::verbs::Verbs;
-use crate::engine::world::{ActionOf, World, WorldState};
-use crate::protocols::replication::actors::{Actor, ActorState, Actors, Part};
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::Controller;
-use crate::protocols::replication::labels::NAMES;
-use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::{Replication, next, properties};
+use crate::actors::{Actor, ActorState, Actors, Part};
+use crate::broker::Broker;
+use crate::controller::Controller;
+use crate::labels::NAMES;
+use crate::message::{Msg, Timer};
+use crate::{Replication, next, properties};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::events::Events;
+use fencepost_engine::fairness::Fairness;
+use fencepost_engine::outcome::{Impact, Role, Service, violates};
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene, last_step};
+use fencepost_engine::verbs::Verbs;
+use fencepost_engine::world::{ActionOf, World, WorldState};
 
 impl Protocol for Replication {
     type Msg = Msg;
@@ -36,7 +36,7 @@ impl Protocol for Replication {
 
     fn shared_state(&self) -> Option<&'static str> {
         let reason = "the brokers read the controller's log; use `with_metadata_messages`";
-        (self.setting.bounds.metadata == crate::protocols::replication::bounds::Metadata::Log).then_some(reason)
+        (self.setting.bounds.metadata == crate::bounds::Metadata::Log).then_some(reason)
     }
 
     fn pack(&self, states: Vec<ActorState>) -> Actors {

@@ -1,21 +1,21 @@
 //! The names of the replication model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::verbs::By::{self, Check, Limit, Story};
-use crate::engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
-use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use crate::protocols::replication::bounds::Bounds;
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::{Image, NOBODY, Registration, bit, members};
-use crate::protocols::replication::future_replica::Disk;
-use crate::protocols::replication::labels::Label;
-use crate::protocols::replication::log::MAX_BROKERS;
-use crate::protocols::replication::message::{Damage, Election, Msg, Timer};
-use crate::protocols::replication::replica_state::Role;
-use crate::protocols::replication::{Replication, Setting};
+use crate::bounds::Bounds;
+use crate::broker::Broker;
+use crate::controller::{Image, NOBODY, Registration, bit, members};
+use crate::future_replica::Disk;
+use crate::labels::Label;
+use crate::log::MAX_BROKERS;
+use crate::message::{Damage, Election, Msg, Timer};
+use crate::replica_state::Role;
+use crate::{Replication, Setting};
+use fencepost_engine::verbs::By::{self, Check, Limit, Story};
+use fencepost_engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
+use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
 
 type State = WorldState<Replication>;
 
-pub(in crate::harness::replication) const VERBS: Verbs<Replication> =
+pub(in crate::harness) const VERBS: Verbs<Replication> =
     Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
 const CONTROLLER: &str = "controller";
 const APPEND: By = Check("Partition#appendRecordsToLeader");
@@ -47,8 +47,9 @@ fn name(world: &World<Replication>, state: &State, action: &ActionOf<Replication
             step.is_blocked = controller.has_no_room_for(&model.setting, registration);
             controller.leader_after(|trial| trial.handle_registration(&model.setting, registration))
         }
-        Action::Timeout(id, timer) if id == state.actors.count => controller
-            .leader_after(|trial| crate::protocols::replication::next::controller_starts(trial, &model.setting, timer)),
+        Action::Timeout(id, timer) if id == state.actors.count => {
+            controller.leader_after(|trial| crate::next::controller_starts(trial, &model.setting, timer))
+        }
         Action::Timeout(id, Timer::ShrinkIsr) if model.labels(state, action).has(Label::ShrinkNobody) => {
             let has_follower = state.actors.all[usize::from(id)].isr & !bit(id) != 0;
             let idle = Some("no ISR member is behind the log end, or another proposal is pending");

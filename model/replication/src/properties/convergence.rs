@@ -8,15 +8,15 @@ use smallvec::SmallVec;
 
 use super::State;
 use super::logs::has_returned;
-use crate::engine::events::Steps;
-use crate::engine::protocol::Protocol;
-use crate::engine::world::{Action, ActionOf, World};
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::{bit, members};
-use crate::protocols::replication::log::UNDEFINED;
-use crate::protocols::replication::message::Timer;
-use crate::protocols::replication::replica_state::Parked;
+use crate::Replication;
+use crate::broker::Broker;
+use crate::controller::{bit, members};
+use crate::log::UNDEFINED;
+use crate::message::Timer;
+use crate::replica_state::Parked;
+use fencepost_engine::events::Steps;
+use fencepost_engine::protocol::Protocol;
+use fencepost_engine::world::{Action, ActionOf, World};
 
 /// The limit on steps in `exchange`. It exceeds the length of any message exchange that terminates.
 const EXCHANGE_STEPS: usize = 64;

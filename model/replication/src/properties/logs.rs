@@ -2,11 +2,11 @@
 //! `logs-match-by-epoch`.
 
 use super::State;
-use crate::engine::world::World;
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::{bit, members};
-use crate::protocols::replication::log::{Log, MAX_OFFSETS, Offset, Record};
+use crate::Replication;
+use crate::broker::Broker;
+use crate::controller::{bit, members};
+use crate::log::{Log, MAX_OFFSETS, Offset, Record};
+use fencepost_engine::world::World;
 
 pub(crate) fn lies_in(high: Offset, log: &Log) -> bool {
     log.start <= high && high <= log.end

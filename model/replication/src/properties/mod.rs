@@ -33,9 +33,9 @@ use super::Replication;
 use super::message::Msg;
 use super::monitor::wrong;
 use super::replica_state::Role;
-use crate::engine::condition::Condition;
-use crate::engine::protocol::Claim;
-use crate::engine::world::{World, WorldState};
+use fencepost_engine::condition::Condition;
+use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::{World, WorldState};
 
 type State = WorldState<Replication>;
 

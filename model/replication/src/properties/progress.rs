@@ -1,14 +1,14 @@
 //! What replication must achieve once the faults stop (`work-ends`).
 
 use super::State;
-use crate::engine::fairness::{Fairness, Timers, first_unmet};
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::actors::Actors;
-use crate::protocols::replication::controller::bit;
-use crate::protocols::replication::future_replica::Disk;
-use crate::protocols::replication::log::MAX_EPOCHS;
-use crate::protocols::replication::message::Timer;
-use crate::protocols::replication::replica_state::Parked;
+use crate::Replication;
+use crate::actors::Actors;
+use crate::controller::bit;
+use crate::future_replica::Disk;
+use crate::log::MAX_EPOCHS;
+use crate::message::Timer;
+use crate::replica_state::Parked;
+use fencepost_engine::fairness::{Fairness, Timers, first_unmet};
 
 pub(crate) const FAIRNESS: Fairness<Replication> = Fairness {
     rounds: 96,

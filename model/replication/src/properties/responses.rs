@@ -4,13 +4,13 @@
 use fencepost_fixtures::variants::{AnsweredEpoch, RequestEpoch};
 
 use super::bit_of;
-use crate::protocols::replication::actors::Actors;
-use crate::protocols::replication::broker::{Broker, Effect};
-use crate::protocols::replication::controller::{Image, NOBODY, Ruling, bit, members};
-use crate::protocols::replication::log::{Log, Offset, UNDEFINED};
-use crate::protocols::replication::message::{Altered, Election, Fetched, Msg, Refusal, Sent, Timer};
-use crate::protocols::replication::step::Input;
-use crate::protocols::replication::{Done, Setting};
+use crate::actors::Actors;
+use crate::broker::{Broker, Effect};
+use crate::controller::{Image, NOBODY, Ruling, bit, members};
+use crate::log::{Log, Offset, UNDEFINED};
+use crate::message::{Altered, Election, Fetched, Msg, Refusal, Sent, Timer};
+use crate::step::Input;
+use crate::{Done, Setting};
 
 /// A broken promise.
 #[derive(Clone, Copy, Debug)]

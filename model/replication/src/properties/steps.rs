@@ -2,10 +2,10 @@
 //! `broker-epochs-monotonic`.
 
 use super::{State, bit_of};
-use crate::engine::world::{Action, ActionOf};
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::message::{Fetched, Msg};
+use crate::Replication;
+use crate::broker::Broker;
+use crate::message::{Fetched, Msg};
+use fencepost_engine::world::{Action, ActionOf};
 
 /// Returns the properties that this change of state violates, as bits indexed by position in [`CLAIMS`](super::CLAIMS).
 /// The model's `Protocol::step_violations` also judges the step's responses.

@@ -1,6 +1,6 @@
 //! The bounds that make the model finite.
 
-use crate::protocols::replication::log::MAX_BROKERS;
+use crate::log::MAX_BROKERS;
 
 /// Selects how metadata reaches the brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

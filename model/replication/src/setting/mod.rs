@@ -9,7 +9,7 @@ use self::bounds::Bounds;
 use self::mutant::Mutant;
 use super::controller::bit;
 use super::log::MAX_BROKERS;
-use crate::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 
 /// Everything that defines a run. Each actor holds it, and it never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

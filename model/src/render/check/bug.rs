@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use fencepost_core::engine::program;
-use fencepost_core::registry::config::Question;
+use fencepost_engine::program;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::config::Question;
 use indexmap::{IndexMap, IndexSet};
 
 use super::comparison;

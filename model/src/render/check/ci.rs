@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use fencepost_core::engine::program;
+use fencepost_engine::program;
 use fencepost_fixtures::program::{escape_markdown, printable};
 use fencepost_run::junit::{self, Case, Status, Suite};
 use serde_json::{Value, json};

@@ -1,9 +1,9 @@
 //! Several designs within the same bounds, as a table of properties by design.
 
-use fencepost_core::engine::keys::text;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::keys::text;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::names::Name;
+use fencepost_registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
 
 use super::grid::{self, Totals, cell, holds, violated};

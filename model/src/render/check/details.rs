@@ -3,10 +3,10 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use fencepost_core::engine::keys::{is_on, text};
-use fencepost_core::engine::limits::StopReason;
-use fencepost_core::engine::program;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_engine::keys::{is_on, text};
+use fencepost_engine::limits::StopReason;
+use fencepost_engine::program;
+use fencepost_registry::shipped::Shipped;
 
 use super::scope::{self, list};
 use crate::cause::Length;

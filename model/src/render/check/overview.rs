@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use fencepost_core::findings::FINDINGS;
-use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::program::wrap;
+use fencepost_registry::findings::FINDINGS;
+use fencepost_registry::names::Name;
+use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
 
 use crate::check::outcome::{CheckResult, Run};
@@ -76,7 +76,7 @@ pub(super) fn protocol(runs: &[&Run]) -> String {
     }
     let (all, caught) = (mutants.len(), mutants.values().filter(|is_caught| **is_caught).count());
     let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
-    let is_shown = |run: &&Run, finding: &fencepost_core::findings::Finding| {
+    let is_shown = |run: &&Run, finding: &fencepost_registry::findings::Finding| {
         finding.shows_in(run.instance.model(), run.instance.name())
             && run.judged.verdicts.iter().any(Verdict::is_violation)
     };

@@ -1,6 +1,6 @@
 //! Lists what a run did not establish.
 
-use fencepost_core::registry::ModelInstance;
+use fencepost_registry::ModelInstance;
 
 use crate::check::scope::{Unchecked, Unviolated};
 use crate::render::text::{paragraph, wrapped};

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use fencepost_core::engine::program;
-use fencepost_core::findings::FINDINGS;
+use fencepost_engine::program;
 use fencepost_fixtures::program::wrap;
+use fencepost_registry::findings::FINDINGS;
 use indexmap::{IndexMap, IndexSet};
 
 use super::answer::{Answer, Caveat};

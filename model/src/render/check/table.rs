@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
-use fencepost_core::engine::program;
+use fencepost_engine::program;
 
 use crate::check::outcome::CheckResult;
 use crate::check::progress::short;

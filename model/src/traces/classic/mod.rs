@@ -2,12 +2,12 @@
 
 mod steps;
 
-use fencepost_core::engine::protocol::{Exported, Goal, Walk};
-use fencepost_core::engine::world::World;
-use fencepost_core::harness::classic::configurations::KAFKA;
-use fencepost_core::protocols::classic::setting::{Mutant, Setting};
-use fencepost_core::protocols::classic::{Classic, input_of};
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_classic::harness::configurations::KAFKA;
+use fencepost_classic::setting::{Mutant, Setting};
+use fencepost_classic::{Classic, input_of};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Exported, Goal, Walk};
+use fencepost_engine::world::World;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::{Document, variants};
 

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::classic::coordinator::{Coordinator, Effects, Input, formation};
-use fencepost_core::protocols::classic::message::{Commit, Error, Event, MemberId, Request, Response};
-use fencepost_core::protocols::classic::properties::commit_of;
-use fencepost_core::protocols::classic::setting::Setting;
-use fencepost_core::protocols::fencing::partitions::Partitions;
+use fencepost_classic::coordinator::{Coordinator, Effects, Input, formation};
+use fencepost_classic::message::{Commit, Error, Event, MemberId, Request, Response};
+use fencepost_classic::properties::commit_of;
+use fencepost_classic::setting::Setting;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::parts::partitions::Partitions;
 use fencepost_fixtures::fencing::{
     Answer, ClassicRequest, Completion, Configure, EndTransaction, Expire, Fencing, GroupType, JoinGroup, LeaveGroup,
     Offset, Operation, TransactionResult, TxnCommit,

@@ -6,17 +6,17 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_core::protocols::compaction::Setting;
-use fencepost_core::protocols::compaction::batch::{Batch, Kind, NONE, Record, UNKEYED};
-use fencepost_core::protocols::compaction::bounds::{Bounds, Grain, Isolation};
-use fencepost_core::protocols::compaction::broker::{Broker, Role};
-use fencepost_core::protocols::compaction::labels::Labels;
-use fencepost_core::protocols::compaction::log::Log;
-use fencepost_core::protocols::compaction::message::{Msg, Timer};
-use fencepost_core::protocols::compaction::mutant::Mutant;
-use fencepost_core::protocols::compaction::recovery::Moment;
-use fencepost_core::protocols::compaction::round::{self, Round};
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_compaction::Setting;
+use fencepost_compaction::batch::{Batch, Kind, NONE, Record, UNKEYED};
+use fencepost_compaction::bounds::{Bounds, Grain, Isolation};
+use fencepost_compaction::broker::{Broker, Role};
+use fencepost_compaction::labels::Labels;
+use fencepost_compaction::log::Log;
+use fencepost_compaction::message::{Msg, Timer};
+use fencepost_compaction::mutant::Mutant;
+use fencepost_compaction::recovery::Moment;
+use fencepost_compaction::round::{self, Round};
+use fencepost_engine::parts::bugs::Bugs;
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::compaction::{
     Alter, Answer, Append, CleanupPolicy, Configure, Crash, EndTransaction, Isolation as SeenIsolation, Operation,

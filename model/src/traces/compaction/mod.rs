@@ -11,15 +11,15 @@ pub mod steps;
 
 use std::collections::BTreeSet;
 
-use fencepost_core::engine::path::States;
-use fencepost_core::engine::protocol::{Aim, Exported, Goal, Walk};
-use fencepost_core::engine::repeat::Repetition;
-use fencepost_core::engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_core::harness::compaction::goals;
-use fencepost_core::protocols::compaction::Compaction;
-use fencepost_core::protocols::compaction::message::{Msg, Timer};
-use fencepost_core::protocols::compaction::mutant::Mutant;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_compaction::Compaction;
+use fencepost_compaction::harness::goals;
+use fencepost_compaction::message::{Msg, Timer};
+use fencepost_compaction::mutant::Mutant;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::path::States;
+use fencepost_engine::protocol::{Aim, Exported, Goal, Walk};
+use fencepost_engine::repeat::Repetition;
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_fixtures::compaction::{Compaction as Vocabulary, Configure, State};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Protocol, Step, Trace};
 use fencepost_fixtures::variants::{CompactionRules, Rules, Variant, Worth};

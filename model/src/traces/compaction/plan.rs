@@ -1,15 +1,15 @@
 //! Selects the actions of a path that affect a log, and converts them to trace operations.
 
-use fencepost_core::engine::protocol::Walk;
-use fencepost_core::engine::world::{Action, ActionOf, WorldState};
-use fencepost_core::protocols::compaction::Compaction;
-use fencepost_core::protocols::compaction::actors::Part;
-use fencepost_core::protocols::compaction::batch::{Batch, NONE, UNKEYED, UNKNOWN};
-use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
-use fencepost_core::protocols::compaction::broker::{Broker, Role};
-use fencepost_core::protocols::compaction::message::{Msg, Timer};
-use fencepost_core::protocols::compaction::properties::unlisted_abort;
-use fencepost_core::protocols::compaction::recovery::Moment;
+use fencepost_compaction::Compaction;
+use fencepost_compaction::actors::Part;
+use fencepost_compaction::batch::{Batch, NONE, UNKEYED, UNKNOWN};
+use fencepost_compaction::bounds::{Bounds, Isolation};
+use fencepost_compaction::broker::{Broker, Role};
+use fencepost_compaction::message::{Msg, Timer};
+use fencepost_compaction::properties::unlisted_abort;
+use fencepost_compaction::recovery::Moment;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 use fencepost_fixtures::compaction::{
     Alter, Append, CleanupPolicy, Crash, EndTransaction, Isolation as SeenIsolation, NewRecord, NoFields, Operation,
     Read, SwapStep, TransactionResult,

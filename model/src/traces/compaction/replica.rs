@@ -5,14 +5,14 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_core::protocols::compaction::Setting;
-use fencepost_core::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
-use fencepost_core::protocols::compaction::broker::Broker;
-use fencepost_core::protocols::compaction::labels::Labels;
-use fencepost_core::protocols::compaction::log::Log;
-use fencepost_core::protocols::compaction::log_selection::Share;
-use fencepost_core::protocols::compaction::message::Msg;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_compaction::Setting;
+use fencepost_compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
+use fencepost_compaction::broker::Broker;
+use fencepost_compaction::labels::Labels;
+use fencepost_compaction::log::Log;
+use fencepost_compaction::log_selection::Share;
+use fencepost_compaction::message::Msg;
+use fencepost_engine::parts::bugs::Bugs;
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::compaction::{
     AbortedTransaction, Batch as SeenBatch, LogRecord, ProducerState, State, TransactionResult,

@@ -3,7 +3,7 @@
 //! A counterexample has one of the two, and no round between its first cleaning and its horizon. A cleaner that stores
 //! horizons, but renews or ignores them, would pass its twin.
 
-use fencepost_core::protocols::compaction::Compaction;
+use fencepost_compaction::Compaction;
 use fencepost_fixtures::compaction::{
     Alter, Append, EndTransaction, Isolation, NoFields, Operation, Read, TransactionResult,
 };

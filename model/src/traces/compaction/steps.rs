@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_core::engine::protocol::Walk;
-use fencepost_core::engine::world::{Action, WorldState};
-use fencepost_core::protocols::compaction::batch::NONE;
-use fencepost_core::protocols::compaction::broker::Broker;
-use fencepost_core::protocols::compaction::labels::Label;
-use fencepost_core::protocols::compaction::log::Producer;
-use fencepost_core::protocols::compaction::message::Timer;
-use fencepost_core::protocols::compaction::{Compaction, Setting};
+use fencepost_compaction::batch::NONE;
+use fencepost_compaction::broker::Broker;
+use fencepost_compaction::labels::Label;
+use fencepost_compaction::log::Producer;
+use fencepost_compaction::message::Timer;
+use fencepost_compaction::{Compaction, Setting};
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::world::{Action, WorldState};
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::compaction::{
     Answer, Append, Compaction as Vocabulary, Configure, NewRecord, Operation, State,

@@ -5,12 +5,12 @@
 
 pub mod steps;
 
-use fencepost_core::engine::protocol::{Exported, Goal, Walk};
-use fencepost_core::engine::repeat::Repetition;
-use fencepost_core::engine::world::{Action, World};
-use fencepost_core::harness::consumer::configurations::{rules, under};
-use fencepost_core::protocols::consumer::message::Timer;
-use fencepost_core::protocols::consumer::{Consumer, Setting};
+use fencepost_consumer::harness::configurations::{rules, under};
+use fencepost_consumer::message::Timer;
+use fencepost_consumer::{Consumer, Setting};
+use fencepost_engine::protocol::{Exported, Goal, Walk};
+use fencepost_engine::repeat::Repetition;
+use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::consumer::{CONSUMER, Consumer as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
 use fencepost_fixtures::variants::{ConsumerRules, EpochMemory, Lookup, Variant};

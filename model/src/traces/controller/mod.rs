@@ -2,16 +2,16 @@
 
 mod steps;
 
-use fencepost_core::engine::protocol::{Exported, Goal, Protocol as _, Walk, no_traces};
-use fencepost_core::engine::world::{Action, World};
-use fencepost_core::findings::Finding;
-use fencepost_core::harness::controller::configurations::{FIXED, KAFKA};
-use fencepost_core::protocols::controller::setting::{Mutant, Setting};
-use fencepost_core::protocols::controller::{Controller, QUORUM};
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_controller::harness::configurations::{FIXED, KAFKA};
+use fencepost_controller::setting::{Mutant, Setting};
+use fencepost_controller::{Controller, QUORUM};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Exported, Goal, Protocol as _, Walk, no_traces};
+use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
 use fencepost_fixtures::{Document, variants};
+use fencepost_registry::findings::Finding;
 
 use crate::traces::exporter::configuration;
 

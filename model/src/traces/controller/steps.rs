@@ -2,14 +2,14 @@
 
 use std::num::{NonZeroU8, NonZeroU16};
 
-use fencepost_core::harness::controller::display;
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::controller::cluster::prelude;
-use fencepost_core::protocols::controller::labels::Labels;
-use fencepost_core::protocols::controller::message::{Error, Step};
-use fencepost_core::protocols::controller::metadata::{Image, Set};
-use fencepost_core::protocols::controller::quorum::Quorum;
-use fencepost_core::protocols::controller::setting::Setting;
+use fencepost_controller::cluster::prelude;
+use fencepost_controller::harness::display;
+use fencepost_controller::labels::Labels;
+use fencepost_controller::message::{Error, Step};
+use fencepost_controller::metadata::{Image, Set};
+use fencepost_controller::quorum::Quorum;
+use fencepost_controller::setting::Setting;
+use fencepost_engine::harness::goal_list::parsed;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::control::{
     Control, ElectLeaders, Heartbeat, IsrChange, Metadata, Placement, Restart,

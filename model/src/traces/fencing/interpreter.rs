@@ -5,16 +5,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::harness::fencing::configurations;
-use fencepost_core::protocols::fencing::Setting;
-use fencepost_core::protocols::fencing::bounds::{Bounds, MAX_SLOTS};
-use fencepost_core::protocols::fencing::commit::{CommitRequest, NO_MEMBER, STRANGER};
-use fencepost_core::protocols::fencing::coordinator::{ABSENT, Coordinator, HeartbeatRequest, Member, Phase};
-use fencepost_core::protocols::fencing::fail_over::{Held, MISSING, after_fail_over, stores_assignment_epochs};
-use fencepost_core::protocols::fencing::labels::Labels;
-use fencepost_core::protocols::fencing::mutant::Mutant;
-use fencepost_core::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U, Topics};
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::partitions::{Partitions, TOPIC_T, TOPIC_U, Topics};
+use fencepost_fencing::Setting;
+use fencepost_fencing::bounds::{Bounds, MAX_SLOTS};
+use fencepost_fencing::commit::{CommitRequest, NO_MEMBER, STRANGER};
+use fencepost_fencing::coordinator::{ABSENT, Coordinator, HeartbeatRequest, Member, Phase};
+use fencepost_fencing::fail_over::{Held, MISSING, after_fail_over, stores_assignment_epochs};
+use fencepost_fencing::harness::configurations;
+use fencepost_fencing::labels::Labels;
+use fencepost_fencing::mutant::Mutant;
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::fencing::{
     Answer, Commit, Completion, Configure, Expire, Fetch, GroupPhase, GroupState, Heartbeat, Leave, MemberPhase,
@@ -498,7 +498,7 @@ mod tests {
 
     use super::*;
     use crate::traces::fencing::naming::{Naming, configure, setup_operations};
-    use fencepost_core::protocols::fencing::message::{self, Msg};
+    use fencepost_fencing::message::{self, Msg};
 
     #[test]
     fn an_exported_commit_follows_the_rule_current_epoch() -> Result<(), String> {

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::engine::world::{Action, ActionOf, WorldState};
-use fencepost_core::protocols::fencing::actors::{COORDINATOR, instance_of};
-use fencepost_core::protocols::fencing::initial_state::{SetupStep, setup};
-use fencepost_core::protocols::fencing::message::{self, Msg, Timer};
-use fencepost_core::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U};
-use fencepost_core::protocols::fencing::{Fencing, Setting, words};
+use fencepost_engine::parts::partitions::{Partitions, TOPIC_T, TOPIC_U};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
+use fencepost_fencing::actors::{COORDINATOR, instance_of};
+use fencepost_fencing::initial_state::{SetupStep, setup};
+use fencepost_fencing::message::{self, Msg, Timer};
+use fencepost_fencing::{Fencing, Setting, words};
 use fencepost_fixtures::fencing::{
     Commit, Configure, EndTransaction, Expire, FailOver, Fetch, GroupType, Heartbeat, Leave, Offset, Operation,
     Replicate, Replication, Timer as TimerName, TransactionResult, TxnCommit,

@@ -1,7 +1,7 @@
 //! Replays a trace on the model's coordinator, to find the variants that pass it.
 
-use fencepost_core::protocols::fencing::mutant::Mutant;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_fencing::mutant::Mutant;
 use fencepost_fixtures::fencing::{FailOver, MemberState, Operation, State};
 use fencepost_fixtures::variants::FencingRules;
 

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::engine::protocol::Walk;
-use fencepost_core::engine::world::{Action, WorldState};
-use fencepost_core::harness::fencing::configurations;
-use fencepost_core::protocols::fencing::fail_over::MISSING;
-use fencepost_core::protocols::fencing::message::Msg;
-use fencepost_core::protocols::fencing::mutant::Mutant;
-use fencepost_core::protocols::fencing::{Fencing, Setting};
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::world::{Action, WorldState};
+use fencepost_fencing::fail_over::MISSING;
+use fencepost_fencing::harness::configurations;
+use fencepost_fencing::message::Msg;
+use fencepost_fencing::mutant::Mutant;
+use fencepost_fencing::{Fencing, Setting};
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::fencing::{Commit, Fencing as Vocabulary, Fetch, Heartbeat, Leave, Offset, Operation, State};
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};

@@ -2,19 +2,19 @@
 
 mod steps;
 
-use fencepost_core::engine::protocol::{Catalogue, Exported, Goal, Walk};
-use fencepost_core::engine::world::World;
-use fencepost_core::harness::gaps::configurations::{FIXED, KAFKA};
-use fencepost_core::protocols::gaps::Gaps;
-use fencepost_core::protocols::gaps::cluster::Step;
-use fencepost_core::protocols::gaps::labels::Label;
-use fencepost_core::protocols::gaps::setting::Setting;
-use fencepost_core::protocols::gaps::violations::stuck_follower;
-use fencepost_core::protocols::shared::bugs::Bugs;
-use fencepost_core::protocols::shared::one_actor::step_of;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::{Catalogue, Exported, Goal, Walk};
+use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::{self, BatchCut, TruncationRule};
+use fencepost_gaps::Gaps;
+use fencepost_gaps::cluster::Step;
+use fencepost_gaps::harness::configurations::{FIXED, KAFKA};
+use fencepost_gaps::labels::Label;
+use fencepost_gaps::setting::Setting;
+use fencepost_gaps::violations::stuck_follower;
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_core::harness::gaps::display;
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::gaps::cluster::{Broker, Cluster, Step};
-use fencepost_core::protocols::gaps::labels::{Label, Labels};
-use fencepost_core::protocols::gaps::log::{Kind, Offset, Record};
-use fencepost_core::protocols::gaps::setting::Setting;
+use fencepost_engine::harness::goal_list::parsed;
 use fencepost_fixtures::names::{BrokerName, RecordName};
 use fencepost_fixtures::replication::gaps::{FetchRound, GapOperation, KeyedBatch, Leadership};
 use fencepost_fixtures::replication::{
     Answer, BrokerState, Configure, EpochStart, LogRecord, NoFields, Operation, Replication, Role, Start, State,
 };
 use fencepost_fixtures::trace::{self, Behaviour};
+use fencepost_gaps::cluster::{Broker, Cluster, Step};
+use fencepost_gaps::harness::display;
+use fencepost_gaps::labels::{Label, Labels};
+use fencepost_gaps::log::{Kind, Offset, Record};
+use fencepost_gaps::setting::Setting;
 
 use crate::traces::rendering::bare_step;
 

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_core::protocols::replication::log::{Epoch, Offset};
+use fencepost_replication::log::{Epoch, Offset};
 
 /// The last leader.
 pub(super) const A: u8 = 0;

@@ -7,21 +7,21 @@
 use std::collections::BTreeSet;
 use std::num::NonZeroU16;
 
-use fencepost_core::harness::replication::configurations::{FIXED, rules};
-use fencepost_core::protocols::replication::Setting;
-use fencepost_core::protocols::replication::bounds::{Bounds, led_by};
-use fencepost_core::protocols::replication::broker::Broker;
-use fencepost_core::protocols::replication::controller::{Controller, Image, NOBODY, bit, members};
-use fencepost_core::protocols::replication::log::{Epoch, Log, MAX_BROKERS, Offset};
-use fencepost_core::protocols::replication::message::{Msg, Timer};
-use fencepost_core::protocols::replication::step::Input;
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
 use fencepost_fixtures::names::{BrokerName, RecordName};
 use fencepost_fixtures::replication::{
     Acks, Answer, Configure, Follow, LogRecord, Operation, Produce, Replicate, Setup, State,
 };
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Step, Trace};
 use fencepost_fixtures::{Document, Protocol, TraceId, variants};
+use fencepost_replication::Setting;
+use fencepost_replication::bounds::{Bounds, led_by};
+use fencepost_replication::broker::Broker;
+use fencepost_replication::controller::{Controller, Image, NOBODY, bit, members};
+use fencepost_replication::harness::configurations::{FIXED, rules};
+use fencepost_replication::log::{Epoch, Log, MAX_BROKERS, Offset};
+use fencepost_replication::message::{Msg, Timer};
+use fencepost_replication::step::Input;
 
 use super::cases::{A, B, Case};
 

@@ -7,18 +7,18 @@ mod cases;
 pub mod convergence;
 pub mod steps;
 
-use fencepost_core::engine::protocol::{Aim, Exported, Goal, Walk};
-use fencepost_core::engine::repeat::Repetition;
-use fencepost_core::engine::world::{Action, World};
-use fencepost_core::harness::replication::configurations::rules;
-use fencepost_core::protocols::replication::message::{Election, Timer};
-use fencepost_core::protocols::replication::mutant::Mutant;
-use fencepost_core::protocols::replication::{Replication, Setting};
-use fencepost_core::protocols::shared::bugs::Bugs;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Aim, Exported, Goal, Walk};
+use fencepost_engine::repeat::Repetition;
+use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::replication::{Replication as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
 use fencepost_fixtures::variants::Variant;
 use fencepost_fixtures::{Document, KafkaError};
+use fencepost_replication::harness::configurations::rules;
+use fencepost_replication::message::{Election, Timer};
+use fencepost_replication::mutant::Mutant;
+use fencepost_replication::{Replication, Setting};
 
 use self::steps::{Choice, Rendering};
 use crate::traces::exporter::{self, Design, Rendered, differ_in_a_message, until_rest};

@@ -6,21 +6,21 @@
 
 mod steps;
 
-use fencepost_core::engine::protocol::{Exported, Goal, Walk};
-use fencepost_core::engine::world::World;
-use fencepost_core::harness::tiering::configurations::{FIXED, KAFKA};
-use fencepost_core::harness::tiering::goals;
-use fencepost_core::protocols::shared::bugs::Bugs;
-use fencepost_core::protocols::shared::one_actor::step_of;
-use fencepost_core::protocols::tiering::Tiering;
-use fencepost_core::protocols::tiering::setting::{Rules, Setting};
-use fencepost_core::protocols::tiering::steps::Step;
-use fencepost_core::protocols::tiering::violations::{missing_upload, overdue_segment, settle, stuck_follower};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::{Exported, Goal, Walk};
+use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::history::release_table;
 use fencepost_fixtures::variants::reference::ReferenceRules;
 use fencepost_fixtures::variants::{self, TruncationRule};
+use fencepost_tiering::Tiering;
+use fencepost_tiering::harness::configurations::{FIXED, KAFKA};
+use fencepost_tiering::harness::goals;
+use fencepost_tiering::setting::{Rules, Setting};
+use fencepost_tiering::steps::Step;
+use fencepost_tiering::violations::{missing_upload, overdue_segment, settle, stuck_follower};
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";

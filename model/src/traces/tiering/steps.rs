@@ -3,17 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::harness::tiering::display;
-use fencepost_core::protocols::tiering::cluster::{Broker, Cluster, Replica};
-use fencepost_core::protocols::tiering::epochs::Offset;
-use fencepost_core::protocols::tiering::fetch::Stage;
-use fencepost_core::protocols::tiering::labels::Label;
-use fencepost_core::protocols::tiering::log::{Kind, Record};
-use fencepost_core::protocols::tiering::read;
-use fencepost_core::protocols::tiering::remote::{self, Update};
-use fencepost_core::protocols::tiering::setting::Setting;
-use fencepost_core::protocols::tiering::steps::Step;
+use fencepost_engine::harness::goal_list::parsed;
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::{BrokerName, RecordName};
 use fencepost_fixtures::replication::tiering::{
@@ -24,6 +14,16 @@ use fencepost_fixtures::replication::{
     Answer, Configure, EpochStart, LogRecord, NoFields, Operation, Replication, Start, State,
 };
 use fencepost_fixtures::trace::{self, Behaviour};
+use fencepost_tiering::cluster::{Broker, Cluster, Replica};
+use fencepost_tiering::epochs::Offset;
+use fencepost_tiering::fetch::Stage;
+use fencepost_tiering::harness::display;
+use fencepost_tiering::labels::Label;
+use fencepost_tiering::log::{Kind, Record};
+use fencepost_tiering::read;
+use fencepost_tiering::remote::{self, Update};
+use fencepost_tiering::setting::Setting;
+use fencepost_tiering::steps::Step;
 
 use crate::traces::rendering::bare_step;
 

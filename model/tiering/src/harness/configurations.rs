@@ -3,14 +3,14 @@
 use serde_json::json;
 
 use super::keys;
-use crate::engine::keys::Key;
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::harness::shared::scenario::{EXPOSES, Scenarios};
-use crate::harness::shared::tunable::{Tunable, Variant, mutants};
-use crate::protocols::shared::bugs::Bugs;
-use crate::protocols::tiering::Tiering;
-use crate::protocols::tiering::setting::{Bounds, Budget, Mutant, Rules, Setting};
+use crate::Tiering;
+use crate::setting::{Bounds, Budget, Mutant, Rules, Setting};
+use fencepost_engine::harness::scenario::{EXPOSES, Scenarios};
+use fencepost_engine::harness::tunable::{Tunable, Variant, mutants};
+use fencepost_engine::keys::Key;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
 
 pub const KAFKA: &str = "kafka-4.4";
 pub const FIXED: &str = "tier-checked";

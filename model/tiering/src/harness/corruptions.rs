@@ -1,14 +1,14 @@
 //! Wrong responses to clients, and the property that each violates.
 
-use crate::harness::shared::corruptions::Case::{Harmless, Impossible, Violates};
-use crate::harness::shared::corruptions::Kind::*;
-use crate::harness::shared::corruptions::check;
-use crate::protocols::tiering::Tiering;
-use crate::protocols::tiering::cluster::Cluster;
-use crate::protocols::tiering::epochs::Offset;
-use crate::protocols::tiering::log::{Aborted, Log, Record};
-use crate::protocols::tiering::read::{Fetched, Isolation};
-use crate::protocols::tiering::steps::Step;
+use crate::Tiering;
+use crate::cluster::Cluster;
+use crate::epochs::Offset;
+use crate::log::{Aborted, Log, Record};
+use crate::read::{Fetched, Isolation};
+use crate::steps::Step;
+use fencepost_unit_tests::corruptions::Case::{Harmless, Impossible, Violates};
+use fencepost_unit_tests::corruptions::Kind::*;
+use fencepost_unit_tests::corruptions::check;
 
 const EFFECT: &str = "leader-follows-requests";
 const READABLE: &str = "committed-record-readable";

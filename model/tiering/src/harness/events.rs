@@ -1,15 +1,15 @@
 //! The faults and the work of tiered storage.
 
-use crate::engine::events::{Eventful, Fault, Marks, Steps};
-use crate::engine::protocol::Walk;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::shared::tunable::faults_of;
-use crate::protocols::shared::one_actor::step_of;
-use crate::protocols::tiering::Tiering;
-use crate::protocols::tiering::cluster::Cluster;
-use crate::protocols::tiering::labels::Label;
-use crate::protocols::tiering::steps::Step;
-use crate::protocols::tiering::violations::settle;
+use crate::Tiering;
+use crate::cluster::Cluster;
+use crate::labels::Label;
+use crate::steps::Step;
+use crate::violations::settle;
+use fencepost_engine::events::{Eventful, Fault, Marks, Steps};
+use fencepost_engine::harness::tunable::faults_of;
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::world::{Action, ActionOf};
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub enum Event {

@@ -1,11 +1,11 @@
 //! The paths that become traces: each finding's counterexample, the path on which each mutant fails, and one path to each
 //! other decision.
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::harness::shared::goal_list::parsed;
-use crate::harness::tiering::configurations::{KAFKA, scenarios};
-use crate::protocols::tiering::labels::Label;
-use crate::protocols::tiering::setting::Mutant;
+use crate::harness::configurations::{KAFKA, scenarios};
+use crate::labels::Label;
+use crate::setting::Mutant;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::protocol::{Aim, Goal};
 
 /// The label of a decision, the bounds in which Kafka takes it, and the trace's title.
 #[rustfmt::skip]

@@ -1,9 +1,9 @@
 //! The bounds that users can set.
 
 use super::events::Event;
-use crate::engine::keys::{Key, require, within};
-use crate::protocols::tiering::epochs::MOST_RECORDS;
-use crate::protocols::tiering::setting::Bounds;
+use crate::epochs::MOST_RECORDS;
+use crate::setting::Bounds;
+use fencepost_engine::keys::{Key, require, within};
 
 pub(super) fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
     let budget = &mut bounds.budget;

@@ -1,4 +1,4 @@
-//! Checks and shows the model [`tiering`](crate::protocols::tiering).
+//! Checks and shows the model [`tiering`](crate).
 
 pub mod configurations;
 #[cfg(test)]
@@ -10,3 +10,11 @@ pub(crate) mod keys;
 mod protocol;
 #[cfg(test)]
 mod tests;
+
+use fencepost_engine::compiled::Compiled;
+use fencepost_engine::state_space::StateSpace;
+
+use crate::Tiering;
+
+/// The searches, which this crate optimises.
+pub static COMPILED: Compiled<Tiering> = Compiled::new(StateSpace::replayed);

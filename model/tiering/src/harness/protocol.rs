@@ -2,53 +2,76 @@
 
 use std::fmt;
 
-use super::display;
-use crate::engine::outcome::{Impact, Role, Service, violates};
-use crate::engine::protocol::{Claim, Walk};
-use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{World, WorldState};
-use crate::protocols::shared::one_actor::{ClusterModel, step_of};
-use crate::protocols::tiering::cluster::Cluster;
-use crate::protocols::tiering::labels::{Label, Labels};
-use crate::protocols::tiering::setting::Setting;
-use crate::protocols::tiering::steps::Step;
-use crate::protocols::tiering::violations::stuck_follower;
-use crate::protocols::tiering::{Tiering, promises, properties};
+use fencepost_engine::events::Events;
+use strum::VariantNames;
 
-impl ClusterModel for Setting {
-    type Cluster = Cluster;
-    type Step = Step;
-    type Label = Label;
+use super::display;
+use crate::cluster::Cluster;
+use crate::labels::Label;
+use crate::steps::Step;
+use crate::violations::stuck_follower;
+use crate::{Node, Tiering, promises, properties};
+use fencepost_engine::outcome::{Impact, Role, Service, violates};
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::{Claim, Protocol, Walk};
+use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::world::{ActionOf, World, WorldState};
+
+impl Protocol for Tiering {
+    type Msg = ();
+    type Timer = Step;
+    type ActorState = Cluster;
+    type Actor = Node;
+    type Actors = Cluster;
 
     const NAME: &'static str = "tiering";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
-    fn initial(&self) -> Cluster {
-        Cluster::new(self)
+    fn actors(&self) -> &[Node] {
+        std::slice::from_ref(&self.node)
     }
 
-    fn steps(&self, cluster: &Cluster) -> impl AsRef<[Step]> {
-        cluster.steps(self)
+    fn pack(&self, mut states: Vec<Cluster>) -> Cluster {
+        states.remove(0)
     }
 
-    fn take(&self, cluster: &mut Cluster, step: Step) -> Labels {
-        cluster.take(self, step)
+    fn actor_state(&self, cluster: &Cluster, _: u8) -> Cluster {
+        cluster.clone()
     }
 
-    fn properties() -> &'static [Claim<Tiering>] {
+    fn set_actor_state(&self, cluster: &mut Cluster, _: u8, state: Cluster) {
+        *cluster = state;
+    }
+
+    fn timers(&self, cluster: &Cluster, _: u8, each: &mut dyn FnMut(Step)) {
+        cluster.steps(self.setting()).iter().copied().for_each(each);
+    }
+
+    #[inline]
+    fn handle_in_place(&self, before: &Cluster, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        after.actors.take(self.setting(), step_of(action));
+        self.events.record(self, before, action, &after.actors);
+        true
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
         properties::CLAIMS
     }
 
-    fn step_violations(before: &Cluster, step: Step, after: &Cluster) -> u32 {
-        promises::broken(before, step, after).map_or(0, |_| properties::T11)
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        promises::broken(&before.actors, step_of(action), &after.actors).map_or(0, |_| properties::T11)
     }
 
     /// A follower can repeat its bootstrap forever. `followers-catch-up` reports that.
-    fn may_never_rest(&self, cluster: &Cluster) -> bool {
-        stuck_follower(cluster, self).is_some()
+    fn may_never_rest(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        stuck_follower(&state.actors, world.protocol.setting()).is_some()
     }
 
-    fn role(step: Step) -> Role {
+    fn role(step: &Step) -> Role {
         match step {
             Step::Fetch(_)
             | Step::Download(_)
@@ -71,43 +94,56 @@ impl ClusterModel for Setting {
         }
     }
 
-    fn outcome(world: &World<Tiering>, state: &WorldState<Tiering>) -> Impact {
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
         let (log, committed) = (state.actors.leader_log(), &state.actors.history.committed);
         let has_lost = violates(world, state, "T1") || violates(world, state, "T2");
         Impact { acknowledged: (!committed.is_empty()).into(), ..Impact::losing(has_lost) }
             .with(Service::Writes, log.high_watermark == log.end())
     }
 
-    fn describe_state(cluster: &Cluster, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        display::state(cluster, formatter)
+    fn label_names(&self) -> &'static [&'static str] {
+        Label::VARIANTS
     }
 
-    fn describe_action(step: Step) -> String {
-        display::action(step)
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        before.actors.clone().take(self.setting(), step_of(action)).numbers()
     }
 
-    fn describe_step(&self, before: &Cluster, step: Step, after: &Cluster) -> String {
-        display::step(self, before, step, after)
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::state(&state.actors, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::action(step_of(action))
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
+        display::step(self.setting(), &before.actors, step_of(action), &after.actors)
+    }
+
+    fn actor_name(&self, _: u8) -> String {
+        "cluster".to_owned()
     }
 
     fn lanes(&self) -> Vec<String> {
-        (0..self.bounds.brokers).map(display::broker).collect()
+        (0..self.setting().bounds.brokers).map(display::broker).collect()
     }
 
-    fn broker(step: Step) -> Option<u8> {
-        step.broker()
+    /// The scene names the leader, which takes every step that has no broker of its own.
+    fn lane_of_timer(&self, _: u8, step: &Step) -> u8 {
+        step.broker().unwrap_or(0)
     }
 
-    fn scene(&self, walk: &Walk<Tiering>) -> Scene {
-        display::scene(self, walk)
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene(self.setting(), walk)
     }
 
-    fn harm(&self, walk: &Walk<Tiering>, property: &str) -> Option<Harm> {
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
         if let ("T11", [.., (before, Some(action)), (after, _)]) = (property, walk)
             && let Some(text) = promises::broken(&before.actors, step_of(action), &after.actors)
         {
             return Some(Harm::new(text.to_owned()).mark_fact(display::broker(after.actors.leader), "role"));
         }
-        display::harm(self, &walk.last()?.0.actors, property)
+        display::harm(self.setting(), &walk.last()?.0.actors, property)
     }
 }

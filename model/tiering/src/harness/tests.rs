@@ -1,13 +1,13 @@
 //! Paths that are too long for the registered bounds. Each needs one clause of a rule, or shows a known limit.
 
-use crate::protocols::shared::bugs::Bugs;
-use crate::protocols::tiering::cluster::Cluster;
-use crate::protocols::tiering::labels::Label;
-use crate::protocols::tiering::setting::{Bounds, Budget, Rules, Setting};
-use crate::protocols::tiering::steps::Step::{self, *};
-use crate::protocols::tiering::violations::{
+use crate::cluster::Cluster;
+use crate::labels::Label;
+use crate::setting::{Bounds, Budget, Rules, Setting};
+use crate::steps::Step::{self, *};
+use crate::violations::{
     Culprit, exposed_abort, stuck_follower, unjustified_start, unreadable_record, unreadable_start,
 };
+use fencepost_engine::parts::bugs::Bugs;
 
 const A: u8 = 0;
 const B: u8 = 1;

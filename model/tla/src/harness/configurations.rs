@@ -4,13 +4,13 @@
 
 use std::fmt;
 
-use crate::engine::protocol::{Claim, Configuration, Tier};
-use crate::engine::scene::{Harm, Scene};
-use crate::protocols::tla::base::Constants;
-use crate::protocols::tla::module::{Module, Tla};
-use crate::protocols::tla::state::State;
-use crate::protocols::tla::variants::{self, Mutant, Replication, Step, Variant};
-use crate::protocols::tla::{display, invariants};
+use crate::base::Constants;
+use crate::module::{Module, Tla};
+use crate::state::State;
+use crate::variants::{self, Mutant, Replication, Step, Variant};
+use crate::{display, invariants};
+use fencepost_engine::protocol::{Claim, Configuration, Tier};
+use fencepost_engine::scene::{Harm, Scene};
 
 impl Variant {
     /// All variants, oldest first.

@@ -4,13 +4,13 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::engine::keys::Key;
-use crate::harness::shared::tunable::{Tunable, Variant};
-use crate::protocols::tla::async_isr::AsyncIsr;
-use crate::protocols::tla::base::Constants;
-use crate::protocols::tla::module::Tla;
-use crate::protocols::tla::state::ROOM;
-use crate::protocols::tla::variants::{self, Mutant, Replication};
+use crate::async_isr::AsyncIsr;
+use crate::base::Constants;
+use crate::module::Tla;
+use crate::state::ROOM;
+use crate::variants::{self, Mutant, Replication};
+use fencepost_engine::harness::tunable::{Tunable, Variant};
+use fencepost_engine::keys::Key;
 
 /// An empty set of rules: unlike the other models, a TLA+ module has no rules that users can change separately.
 #[derive(Clone, Deserialize, JsonSchema)]

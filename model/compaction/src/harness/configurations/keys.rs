@@ -2,13 +2,13 @@
 
 use fencepost_fixtures::variants::CompactionRules;
 
-use crate::engine::keys::{Key, require, within};
-use crate::harness::compaction::events::Event;
-use crate::harness::shared::tunable::{Tunable, mutants};
-use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
-use crate::protocols::compaction::mutant::Mutant;
-use crate::protocols::compaction::{Compaction, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::{Bounds, Grain, Isolation};
+use crate::harness::events::Event;
+use crate::mutant::Mutant;
+use crate::{Compaction, Setting};
+use fencepost_engine::harness::tunable::{Tunable, mutants};
+use fencepost_engine::keys::{Key, require, within};
+use fencepost_engine::parts::bugs::Bugs;
 
 /// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
 const TICKS: u8 = 60;

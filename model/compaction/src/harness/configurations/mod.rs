@@ -7,14 +7,14 @@ pub mod scenarios;
 use fencepost_fixtures::trace::Protocol as ProtocolName;
 use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 
-use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::engine::repeat::same_kind;
-use crate::engine::world::ActionOf;
-use crate::harness::shared::scenario::{Scenario, Scenarios};
-use crate::protocols::compaction::bounds::{Bounds, Isolation};
-use crate::protocols::compaction::mutant::Mutant;
-use crate::protocols::compaction::{Compaction, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::{Bounds, Isolation};
+use crate::mutant::Mutant;
+use crate::{Compaction, Setting};
+use fencepost_engine::harness::scenario::{Scenario, Scenarios};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
+use fencepost_engine::repeat::same_kind;
+use fencepost_engine::world::ActionOf;
 
 /// The name of the fixed variant, which is KIP-534 with our fixes.
 pub const FIXED: &str = "delete-horizon-repaired";

@@ -1,9 +1,9 @@
 //! The bounds that expose each mutant.
 
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::harness::shared::scenario::{EXPOSES, Scenarios};
-use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
-use crate::protocols::compaction::mutant::Mutant;
+use crate::bounds::{Bounds, Grain, Isolation};
+use crate::mutant::Mutant;
+use fencepost_engine::harness::scenario::{EXPOSES, Scenarios};
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 /// Every mutant with its bounds, in the order of the report.
 #[allow(clippy::too_many_lines, reason = "it is a table")]

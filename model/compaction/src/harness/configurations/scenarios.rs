@@ -5,8 +5,8 @@
 //! `docs/protocols/compaction.md` 5.3.
 
 use super::{FIXED, List};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
+use crate::bounds::{Bounds, Grain, Isolation};
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
 const KAFKA: &str = "kafka-4.4";

@@ -2,17 +2,17 @@
 
 use super::scene::{CONSUMER, FIRST_DIRTY, LOGS, PRODUCERS, REPLAYED, entries, removed};
 use super::text::{key, producer};
-use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::scene::{Harm, last_step, when};
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::{Batch, Kind, NONE};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::log::{Log, is_listed};
-use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::monitor::{Scanned, write_time};
-use crate::protocols::compaction::properties::{WrongFetch, unlisted_abort, wrong_fetch};
+use crate::Compaction;
+use crate::batch::{Batch, Kind, NONE};
+use crate::broker::Broker;
+use crate::labels::Labels;
+use crate::log::{Log, is_listed};
+use crate::message::Msg;
+use crate::monitor::{Scanned, write_time};
+use crate::properties::{WrongFetch, unlisted_abort, wrong_fetch};
+use fencepost_engine::protocol::{Protocol, Walk};
+use fencepost_engine::scene::{Harm, last_step, when};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 /// Describes how the last step of `walk` violated `property`.
 pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &str) -> Option<Harm> {

@@ -3,10 +3,10 @@
 use fencepost_fixtures::variants::HorizonRule;
 
 use super::scene::{entries, removed};
-use crate::engine::scene::{Row, Scene};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::round::Round;
+use crate::Compaction;
+use crate::broker::Broker;
+use crate::round::Round;
+use fencepost_engine::scene::{Row, Scene};
 
 fn reads_times(protocol: &Compaction) -> bool {
     [protocol.setting.rules.tombstones, protocol.setting.rules.markers].contains(&HorizonRule::SegmentMtime)

@@ -2,19 +2,19 @@
 
 use super::inputs;
 use super::text::{self, key, producer, record, snapshots};
-use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::scene::{Harm, Row, Scene, last_step};
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::actors::Part;
-use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
-use crate::protocols::compaction::bounds::Bounds;
-use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::labels::{Label, Labels};
-use crate::protocols::compaction::log::Log;
-use crate::protocols::compaction::log_selection::{self, Share};
-use crate::protocols::compaction::message::{Msg, Timer};
-use crate::protocols::compaction::round::{self, Round};
+use crate::Compaction;
+use crate::actors::Part;
+use crate::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
+use crate::bounds::Bounds;
+use crate::broker::{Broker, Role};
+use crate::labels::{Label, Labels};
+use crate::log::Log;
+use crate::log_selection::{self, Share};
+use crate::message::{Msg, Timer};
+use crate::round::{self, Round};
+use fencepost_engine::protocol::{Protocol, Walk};
+use fencepost_engine::scene::{Harm, Row, Scene, last_step};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 pub(super) const LOGS: [&str; 2] = ["broker A", "broker B"];
 pub(super) const CONSUMER: &str = "consumer";

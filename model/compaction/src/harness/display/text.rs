@@ -2,15 +2,15 @@
 
 use std::fmt::{self, Write as _};
 
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::actors::Part;
-use crate::protocols::compaction::batch::{Batch, Kind, NONE, UNKEYED, UNKNOWN};
-use crate::protocols::compaction::broker::{Broker, Role};
-use crate::protocols::compaction::message::{Msg, Timer};
-use crate::protocols::compaction::reader::Reader;
-use crate::protocols::compaction::recovery::Moment;
-use crate::protocols::compaction::snapshots::Snapshot;
+use crate::Compaction;
+use crate::actors::Part;
+use crate::batch::{Batch, Kind, NONE, UNKEYED, UNKNOWN};
+use crate::broker::{Broker, Role};
+use crate::message::{Msg, Timer};
+use crate::reader::Reader;
+use crate::recovery::Moment;
+use crate::snapshots::Snapshot;
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 /// Returns a key's name: `k`, `l` or `m`, or `no key`.
 #[must_use]
@@ -28,7 +28,7 @@ pub fn producer(producer: u8) -> &'static str {
     }
 }
 
-pub(super) fn record(offset: u8, at: crate::protocols::compaction::batch::Record) -> String {
+pub(super) fn record(offset: u8, at: crate::batch::Record) -> String {
     if at.tombstone { format!("{}=null", key(at.key)) } else { format!("{}=v{offset}", key(at.key)) }
 }
 

@@ -1,7 +1,7 @@
 //! Lists the model's branches (labels) that get a test trace. Each trace is the shortest path to its label.
 
-use crate::harness::shared::goal_list::Coverage;
-use crate::protocols::compaction::labels::Label;
+use crate::labels::Label;
+use fencepost_engine::harness::goal_list::Coverage;
 
 /// Each configuration with the labels to search for in it.
 pub(super) const COVERAGE: &Coverage<Label> = &[

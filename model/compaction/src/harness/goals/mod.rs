@@ -7,8 +7,8 @@
 mod coverage;
 mod mutants;
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::harness::shared::goal_list::GoalList;
+use fencepost_engine::harness::goal_list::GoalList;
+use fencepost_engine::protocol::{Aim, Goal};
 
 /// A violation: configuration, property, id, and the sources to cite.
 type Violation = (&'static str, &'static str, &'static str, &'static [&'static str]);
@@ -165,7 +165,7 @@ const SHARED: &[&str] = &[
 /// Returns the property violations and labelled branches for which `export` writes a compaction trace.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
-    let mut list = GoalList::new("compaction");
+    let mut list = GoalList::new("compaction", super::TITLES);
     for (configuration, property, id, rests_on) in [FINDINGS, DESIGNS, REPAIRS].concat() {
         // If the fixed variant behaves the same, a second trace with its responses (a twin) would only repeat the
         // counterexample.

@@ -2,12 +2,12 @@
 //!
 //! `markers-by-key` has none: it needs a record key with the bytes of a marker's key, and keys in traces are words.
 
-use crate::engine::protocol::Aim;
-use crate::harness::compaction::configurations::FIXED;
-use crate::harness::compaction::configurations::mutants::scenarios;
-use crate::harness::shared::goal_list::GoalList;
-use crate::harness::shared::scenario::{Scenarios, Violation};
-use crate::protocols::compaction::mutant::Mutant;
+use crate::harness::configurations::FIXED;
+use crate::harness::configurations::mutants::scenarios;
+use crate::mutant::Mutant;
+use fencepost_engine::harness::goal_list::GoalList;
+use fencepost_engine::harness::scenario::{Scenarios, Violation};
+use fencepost_engine::protocol::Aim;
 
 /// The mutants and properties that get no second trace with the correct responses (twin), because the fixed variant
 /// violates the same property.

@@ -1,16 +1,16 @@
 //! The states of a configuration whose only actor is one replica, as bytes.
 
-use crate::engine::survey::{Encodable, Reader, Writer};
-use crate::engine::world::WorldState;
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::bounds::MAX_PRODUCERS;
-use crate::protocols::compaction::broker::{Broker, Role, World};
-use crate::protocols::compaction::history::Truth;
-use crate::protocols::compaction::log::{Entry, Log, Producer, Segment};
-use crate::protocols::compaction::round::Round;
-use crate::protocols::compaction::snapshots::Snapshot;
-use crate::protocols::compaction::transactions::Tracker;
+use crate::Compaction;
+use crate::batch::Batch;
+use crate::bounds::MAX_PRODUCERS;
+use crate::broker::{Broker, Role, World};
+use crate::history::Truth;
+use crate::log::{Entry, Log, Producer, Segment};
+use crate::round::Round;
+use crate::snapshots::Snapshot;
+use crate::transactions::Tracker;
+use fencepost_engine::survey::{Encodable, Reader, Writer};
+use fencepost_engine::world::WorldState;
 
 impl Encodable for Compaction {
     #[inline]
@@ -114,7 +114,7 @@ fn decode_log(bytes: &mut Reader<'_>, log: &mut Log) {
 
 impl Producer {
     #[inline]
-    pub(in crate::harness::compaction) fn image(self) -> [u8; 6] {
+    pub(in crate::harness) fn image(self) -> [u8; 6] {
         let Self { exists, epoch, last_data, open, undecided, seen } = self;
         [exists.into(), epoch, last_data, open, undecided, seen]
     }

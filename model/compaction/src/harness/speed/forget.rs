@@ -5,18 +5,18 @@
 use fencepost_fixtures::variants::HorizonRule;
 use smallvec::SmallVec;
 
-use crate::engine::reads::{Forgetting, Needs, Piece};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::compaction::actors::ActorState;
-use crate::protocols::compaction::batch::{Batch, Kind, Record};
-use crate::protocols::compaction::bounds::{Bounds, Grain};
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::reader::Reader;
-use crate::protocols::compaction::{Compaction, Setting};
+use crate::actors::ActorState;
+use crate::batch::{Batch, Kind, Record};
+use crate::bounds::{Bounds, Grain};
+use crate::broker::Broker;
+use crate::message::Msg;
+use crate::reader::Reader;
+use crate::{Compaction, Setting};
+use fencepost_engine::reads::{Forgetting, Needs, Piece};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 /// The readers are in the order of the indices below.
-pub(in crate::harness::compaction) const DECLARATION: Forgetting<Compaction> =
+pub(in crate::harness) const DECLARATION: Forgetting<Compaction> =
     Forgetting { forget: Some(forget), readers: &["S7 L6", "L2 L4", "S19"], backlog_readers: None };
 const DUE: usize = 0;
 const LATE: usize = 1;

@@ -4,14 +4,14 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::protocols::compaction::actors::Actors;
-use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::broker::{Broker, World};
-use crate::protocols::compaction::history::Truth;
-use crate::protocols::compaction::log::Log;
-use crate::protocols::compaction::reader::Reader;
-use crate::protocols::compaction::round::Round;
-use crate::protocols::compaction::snapshots::Snapshot;
+use crate::actors::Actors;
+use crate::batch::Batch;
+use crate::broker::{Broker, World};
+use crate::history::Truth;
+use crate::log::Log;
+use crate::reader::Reader;
+use crate::round::Round;
+use crate::snapshots::Snapshot;
 
 impl Hash for Actors {
     fn hash<H: Hasher>(&self, hasher: &mut H) {

@@ -1,7 +1,7 @@
 //! What makes the searches faster without changing their results: hashes, caches and forgetting.
 
-pub(in crate::harness::compaction) mod encoding;
-pub(in crate::harness::compaction) mod forget;
-pub(in crate::harness::compaction) mod hashing;
-pub(in crate::harness::compaction) mod reads;
-pub(in crate::harness::compaction) mod repeats;
+pub(in crate::harness) mod encoding;
+pub(in crate::harness) mod forget;
+pub(in crate::harness) mod hashing;
+pub(in crate::harness) mod reads;
+pub(in crate::harness) mod repeats;

@@ -1,15 +1,15 @@
 //! What the timers and properties read, so that the search can cache their results.
 
 use super::forget;
-use crate::engine::reads::{Hints, Reads, Scope};
-use crate::engine::state_space::StateSpace;
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::actors::ActorState;
-use crate::protocols::compaction::bounds::MAX_KEYS;
-use crate::protocols::compaction::labels::Labels;
-use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::properties::{STEP_PROPERTIES, wrong_fetch};
+use crate::Compaction;
+use crate::actors::ActorState;
+use crate::bounds::MAX_KEYS;
+use crate::labels::Labels;
+use crate::message::Msg;
+use crate::properties::{STEP_PROPERTIES, wrong_fetch};
+use fencepost_engine::reads::{Hints, Reads, Scope};
+use fencepost_engine::state_space::StateSpace;
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 impl Compaction {
     pub(crate) fn state_space(&self) -> StateSpace {

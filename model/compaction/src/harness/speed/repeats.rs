@@ -1,16 +1,16 @@
 //! Costly steps that are sure to have the same result as an earlier step from the same state. `audit` checks them.
 
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::batch::Batch;
-use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::log::Log;
-use crate::protocols::compaction::message::Timer;
-use crate::protocols::compaction::mutant::Mutant;
-use crate::protocols::compaction::recovery::Moment;
+use crate::Compaction;
+use crate::batch::Batch;
+use crate::broker::Broker;
+use crate::log::Log;
+use crate::message::Timer;
+use crate::mutant::Mutant;
+use crate::recovery::Moment;
 
 impl Compaction {
     #[inline]
-    pub(in crate::harness::compaction) fn repeats_earlier_timer(&self, broker: &Broker, timer: Timer) -> bool {
+    pub(in crate::harness) fn repeats_earlier_timer(&self, broker: &Broker, timer: Timer) -> bool {
         match timer {
             // A larger offset map changes nothing unless the smaller one fills up.
             Timer::Clean { entries } if entries > self.setting.bounds.map_least => {

@@ -5,15 +5,15 @@ use std::sync::{Arc, LazyLock};
 use fencepost_fixtures::variants::ConsumerRules;
 use serde_json::{Value, json};
 
-use crate::engine::keys::{Key, only_existing_brokers, require, within};
-use crate::harness::consumer::events::Event;
-use crate::harness::shared::tunable::{Tunable, mutants};
-use crate::protocols::consumer::bounds::{Bounds, Commits};
-use crate::protocols::consumer::budget::ROUTINE_BUDGETS;
-use crate::protocols::consumer::message::{NOBODY, Spec, Target};
-use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::{Consumer, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::{Bounds, Commits};
+use crate::budget::ROUTINE_BUDGETS;
+use crate::harness::events::Event;
+use crate::message::{NOBODY, Spec, Target};
+use crate::mutant::Mutant;
+use crate::{Consumer, Setting};
+use fencepost_engine::harness::tunable::{Tunable, mutants};
+use fencepost_engine::keys::{Key, only_existing_brokers, require, within};
+use fencepost_engine::parts::bugs::Bugs;
 
 const BROKERS: &[&str] = &["A", "B", "C"];
 const RESETS: [(&str, Option<Spec>); 3] =

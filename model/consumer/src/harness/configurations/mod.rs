@@ -7,16 +7,16 @@ pub mod scenarios;
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Rules, find};
 
-use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::engine::repeat::same_kind;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::shared::scenario::{Scenario, Scenarios};
-use crate::protocols::consumer::bounds::{Bounds, Start};
-use crate::protocols::consumer::message::{Target, Timer};
-use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::words::place;
-use crate::protocols::consumer::{Consumer, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::{Bounds, Start};
+use crate::message::{Target, Timer};
+use crate::mutant::Mutant;
+use crate::words::place;
+use crate::{Consumer, Setting};
+use fencepost_engine::harness::scenario::{Scenario, Scenarios};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
+use fencepost_engine::repeat::same_kind;
+use fencepost_engine::world::{Action, ActionOf};
 
 /// The name of the fixed variant.
 pub const FIXED: &str = "strict";

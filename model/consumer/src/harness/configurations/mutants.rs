@@ -1,11 +1,11 @@
 //! The bounds that expose each mutant.
 
 use super::{FIXED, KIP_320};
-use crate::engine::protocol::Tier::Smoke;
-use crate::harness::shared::scenario::Scenarios;
-use crate::protocols::consumer::bounds::{Bounds, LOST, REACTS, RECREATED, Start, read};
-use crate::protocols::consumer::message::Target;
-use crate::protocols::consumer::mutant::Mutant;
+use crate::bounds::{Bounds, LOST, REACTS, RECREATED, Start, read};
+use crate::message::Target;
+use crate::mutant::Mutant;
+use fencepost_engine::harness::scenario::Scenarios;
+use fencepost_engine::protocol::Tier::Smoke;
 
 /// The bounds that expose each mutant. They also run without it, to show that the mutant causes the violation.
 pub(in crate::harness) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {

@@ -4,10 +4,10 @@
 //! An array has one number for each of the brokers A, B and C. A pair is an offset and a leader epoch.
 
 use super::{FIXED, KIP_320, List};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::consumer::bounds::{Bounds, Commits, LOST, REACTS, RECREATED, Start};
-use crate::protocols::consumer::log::UNDEFINED;
-use crate::protocols::consumer::message::Target;
+use crate::bounds::{Bounds, Commits, LOST, REACTS, RECREATED, Start};
+use crate::log::UNDEFINED;
+use crate::message::Target;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 /// The brokers' bits in [`Bounds::elected`].
 const BROKER_B: u8 = 1 << 1;

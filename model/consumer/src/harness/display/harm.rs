@@ -2,15 +2,15 @@
 
 use super::scene::{CONSUMER, origin};
 use super::text::{position_state, told};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Harm, last_step};
-use crate::engine::world::{Action, Envelope, WorldState};
-use crate::protocols::consumer::log::Kind;
-use crate::protocols::consumer::message::{Fetched, Msg};
-use crate::protocols::consumer::monitor::judge;
-use crate::protocols::consumer::properties::{CLAIMS, out_of_range_from};
-use crate::protocols::consumer::words::{broker, epoch, leader};
-use crate::protocols::consumer::{Consumer, Done};
+use crate::log::Kind;
+use crate::message::{Fetched, Msg};
+use crate::monitor::judge;
+use crate::properties::{CLAIMS, out_of_range_from};
+use crate::words::{broker, epoch, leader};
+use crate::{Consumer, Done};
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Harm, last_step};
+use fencepost_engine::world::{Action, Envelope, WorldState};
 
 /// Describes how the last step of `walk` violated `property`.
 pub(crate) fn harm(protocol: &Consumer, walk: &Walk<Consumer>, property: &str) -> Option<Harm> {

@@ -1,9 +1,9 @@
 //! Names a message after its Kafka request, for the steps and the diagrams.
 
 use super::scene::origin;
-use crate::protocols::consumer::log::{Offset, Record, UNDEFINED};
-use crate::protocols::consumer::message::{Fetched, Msg};
-use crate::protocols::consumer::words::{broker, message};
+use crate::log::{Offset, Record, UNDEFINED};
+use crate::message::{Fetched, Msg};
+use crate::words::{broker, message};
 
 pub(crate) fn named(msg: &Msg) -> String {
     match msg {

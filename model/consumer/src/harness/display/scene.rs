@@ -2,16 +2,16 @@
 
 use super::messages::offsets;
 use super::text::{position_state, told};
-use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::scene::{Row, Scene, last_step};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::consumer::client::{Client, State};
-use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::labels::Label;
-use crate::protocols::consumer::log::{Kind, Log, Record, UNDEFINED};
-use crate::protocols::consumer::message::{Fetched, Msg, NOBODY, Timer};
-use crate::protocols::consumer::words::{broker, epoch, leader};
-use crate::protocols::consumer::{Consumer, Done};
+use crate::client::{Client, State};
+use crate::cluster::Cluster;
+use crate::labels::Label;
+use crate::log::{Kind, Log, Record, UNDEFINED};
+use crate::message::{Fetched, Msg, NOBODY, Timer};
+use crate::words::{broker, epoch, leader};
+use crate::{Consumer, Done};
+use fencepost_engine::protocol::{Protocol, Walk};
+use fencepost_engine::scene::{Row, Scene, last_step};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 pub(crate) const CONSUMER: &str = "consumer";
 const APPLICATION: &str = "application";

@@ -4,14 +4,14 @@
 
 use std::fmt::{self, Write as _};
 
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::consumer::broker::Broker;
-use crate::protocols::consumer::client::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::labels::description;
-use crate::protocols::consumer::log::{Log, UNDEFINED};
-use crate::protocols::consumer::message::{CONSUMER, Msg, NOBODY, Target, Timer};
-use crate::protocols::consumer::words::{at, broker, epoch, heard, message, place, position, records, refusal};
-use crate::protocols::consumer::{Consumer, Done};
+use crate::broker::Broker;
+use crate::client::{Client, Effect, State, Thrown};
+use crate::labels::description;
+use crate::log::{Log, UNDEFINED};
+use crate::message::{CONSUMER, Msg, NOBODY, Target, Timer};
+use crate::words::{at, broker, epoch, heard, message, place, position, records, refusal};
+use crate::{Consumer, Done};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 /// Returns the broker that a cluster action concerns.
 pub(crate) fn place_of_timer(timer: &Timer) -> u8 {

@@ -4,10 +4,10 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::protocols::consumer::broker::Broker;
-use crate::protocols::consumer::client::Client;
-use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::message::{Position, Spec};
+use crate::broker::Broker;
+use crate::client::Client;
+use crate::cluster::Cluster;
+use crate::message::{Position, Spec};
 
 impl Hash for Cluster {
     fn hash<H: Hasher>(&self, hasher: &mut H) {

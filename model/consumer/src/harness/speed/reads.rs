@@ -1,11 +1,11 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use crate::engine::reads::{Hints, Reads, Scope};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::consumer::Consumer;
-use crate::protocols::consumer::actors::ActorState;
-use crate::protocols::consumer::message::{CLUSTER, CONSUMER, Msg, Timer};
-use crate::protocols::consumer::properties::out_of_range_from;
+use crate::Consumer;
+use crate::actors::ActorState;
+use crate::message::{CLUSTER, CONSUMER, Msg, Timer};
+use crate::properties::out_of_range_from;
+use fencepost_engine::reads::{Hints, Reads, Scope};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 impl Reads for Consumer {
     /// The properties read both actors, but not the network.

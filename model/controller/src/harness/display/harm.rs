@@ -2,21 +2,17 @@
 
 use super::scene::{DISK_INDEX, ELR_INDEX};
 use super::{CONTROLLER, PENDING_DELETION, PRODUCER, name, records, set};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Harm, last_step, when};
-use crate::engine::world::Action;
-use crate::protocols::controller::Controller;
-use crate::protocols::controller::cluster::Cluster;
-use crate::protocols::controller::message::Step;
-use crate::protocols::controller::metadata::Set;
-use crate::protocols::controller::monitor::Breach;
-use crate::protocols::controller::properties::cluster;
+use crate::Controller;
+use crate::cluster::Cluster;
+use crate::message::Step;
+use crate::metadata::Set;
+use crate::monitor::Breach;
+use crate::properties::cluster;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Harm, last_step, when};
+use fencepost_engine::world::Action;
 
-pub(in crate::harness::controller) fn harm(
-    model: &Controller,
-    walk: &Walk<Controller>,
-    property: &str,
-) -> Option<Harm> {
+pub(in crate::harness) fn harm(model: &Controller, walk: &Walk<Controller>, property: &str) -> Option<Harm> {
     let all = cluster(model, &walk.last()?.0);
     let partition = all.quorum.image.partition.unwrap_or_default();
     Some(match property {

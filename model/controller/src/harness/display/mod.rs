@@ -8,12 +8,12 @@ use std::fmt;
 
 pub(super) use self::harm::harm;
 pub(super) use self::scene::{lanes, scene};
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::controller::brokers::{Broker, Process};
-use crate::protocols::controller::message::{Step, Update};
-use crate::protocols::controller::metadata::{Image, Partition, Set};
-use crate::protocols::controller::resend::Request;
-use crate::protocols::controller::{Controller, QUORUM};
+use crate::brokers::{Broker, Process};
+use crate::message::{Step, Update};
+use crate::metadata::{Image, Partition, Set};
+use crate::resend::Request;
+use crate::{Controller, QUORUM};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 pub(super) const NAMES: &[&str] = &["A", "B", "C", "D", "E"];
 

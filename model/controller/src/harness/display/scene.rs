@@ -1,23 +1,23 @@
 //! The controller's record beside each broker's log and beliefs.
 
 use super::{CONTROLLER, OPERATOR, PRODUCER, broker_facts, controller_facts, name, name_or_none, records, set, steps};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Row, Scene, Status};
-use crate::protocols::controller::Controller;
-use crate::protocols::controller::brokers::{Broker, Process};
-use crate::protocols::controller::metadata::{Image, Set};
-use crate::protocols::controller::quorum::Quorum;
-use crate::protocols::controller::setting::Bounds;
+use crate::Controller;
+use crate::brokers::{Broker, Process};
+use crate::metadata::{Image, Set};
+use crate::quorum::Quorum;
+use crate::setting::Bounds;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Row, Scene, Status};
 
 pub(super) const ELR_INDEX: &str = "stale entries in the ELR index";
 pub(super) const DISK_INDEX: &str = "stale entries in the directory index";
 pub(super) const DIRECTORIES: &str = "directories";
 
-pub(in crate::harness::controller) fn lanes(model: &Controller) -> Vec<String> {
+pub(in crate::harness) fn lanes(model: &Controller) -> Vec<String> {
     [CONTROLLER].into_iter().chain((0..model.setting.bounds.brokers).map(name)).map(str::to_owned).collect()
 }
 
-pub(in crate::harness::controller) fn scene(model: &Controller, walk: &Walk<Controller>) -> Scene {
+pub(in crate::harness) fn scene(model: &Controller, walk: &Walk<Controller>) -> Scene {
     let ((quorum, brokers), bounds) = (&walk[walk.len() - 1].0.actors, &model.setting.bounds);
     let mut scene = Scene::of_offsets(bounds.records + bounds.cluster.writes);
     controller(scene.add_row(CONTROLLER), bounds, quorum);

@@ -4,17 +4,17 @@
 //! each broker by itself.
 
 use super::{CONTROLLER, OPERATOR, PRODUCER, describe, leadership, name, records, set};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Scene, last_step, when};
-use crate::engine::world::{Action, WorldState};
-use crate::harness::controller::protocol::labels_of;
-use crate::protocols::controller::brokers::{Brokers, Process};
-use crate::protocols::controller::labels::{Label, Labels};
-use crate::protocols::controller::message::{Error, Step, Update};
-use crate::protocols::controller::metadata::{Image, Partition, Set};
-use crate::protocols::controller::resend::Request;
-use crate::protocols::controller::setting::Bounds;
-use crate::protocols::controller::{Controller, QUORUM};
+use crate::brokers::{Brokers, Process};
+use crate::harness::protocol::labels_of;
+use crate::labels::{Label, Labels};
+use crate::message::{Error, Step, Update};
+use crate::metadata::{Image, Partition, Set};
+use crate::resend::Request;
+use crate::setting::Bounds;
+use crate::{Controller, QUORUM};
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Scene, last_step, when};
+use fencepost_engine::world::{Action, WorldState};
 
 pub(super) fn tell(scene: &mut Scene, model: &Controller, walk: &Walk<Controller>) {
     let Some((before, action, after)) = last_step(walk) else { return };

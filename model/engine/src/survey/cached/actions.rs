@@ -5,7 +5,7 @@ use super::memo::Memo;
 use super::misses::Compute;
 use super::sleep::Footprint;
 use super::{NETWORK, NONE, Node, VIOLATED, ViewNumber};
-use crate::engine::survey::space::narrow;
+use crate::survey::space::narrow;
 
 /// A list of up to this many events is copied at a fixed length, which needs no branch.
 const SHORT_LIST: usize = 4;

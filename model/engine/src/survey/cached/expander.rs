@@ -6,9 +6,9 @@ use super::interner::Codes;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{NETWORK, Node, Tables, VIOLATED, sleep};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::reads::Reads;
-use crate::engine::survey::space::{Expand, Key, LabelSets, Successors, Taken, narrow};
+use crate::flags::PropertyFlags;
+use crate::reads::Reads;
+use crate::survey::space::{Expand, Key, LabelSets, Successors, Taken, narrow};
 
 pub(super) struct Expander<'a> {
     misses: Box<dyn Compute + 'a>,

@@ -8,12 +8,12 @@ use std::sync::{Mutex, OnceLock};
 use foldhash::quality::FixedState;
 use hashbrown::HashTable;
 
-use crate::engine::survey::space::{Key, narrow};
+use crate::survey::space::{Key, narrow};
 
 const LOCKS: usize = 32;
 
 /// Gives equal values the same number, starting at 0, and stores some data with each. Reading takes no lock.
-pub(in crate::engine::survey) struct Interner<T, D = ()> {
+pub(in crate::survey) struct Interner<T, D = ()> {
     entries: boxcar::Vec<(T, D)>,
     /// Each number with a part of its value's hash, so that a table can grow without reading the values.
     tables: [Mutex<HashTable<(u32, u32)>>; LOCKS],
@@ -53,7 +53,7 @@ impl<T, D> Interner<T, D> {
     }
 
     #[inline]
-    pub(in crate::engine::survey) fn value(&self, number: u32) -> &T {
+    pub(in crate::survey) fn value(&self, number: u32) -> &T {
         &self.entries[number as usize].0
     }
 
@@ -64,7 +64,7 @@ impl<T, D> Interner<T, D> {
 }
 
 impl<T: Eq + Hash> Interner<T> {
-    pub(in crate::engine::survey) fn intern(&self, value: T) -> u32 {
+    pub(in crate::survey) fn intern(&self, value: T) -> u32 {
         self.number::<T, T>(value, |value, _| (value, ()))
     }
 }

@@ -1,8 +1,8 @@
 //! A cache that answers many lookups at once, so that the processor can wait for their memory together.
 
 use super::NONE;
-use crate::engine::survey::space::narrow;
-use crate::engine::survey::visited::home;
+use crate::survey::space::narrow;
+use crate::survey::visited::home;
 
 /// A cache's entries may always use this many bytes. Beyond that, they may use one byte per lookup that the cache has
 /// served.

@@ -9,13 +9,13 @@ use super::actions::{Enabled, Lists};
 use super::event::Event;
 use super::sleep::Awake;
 use super::{Events, NETWORK, Parts, Tables};
-use crate::engine::copying::copied;
-use crate::engine::flags::PropertyFlags;
-use crate::engine::reads::Reads;
-use crate::engine::survey::space::{LabelSets, narrow};
-use crate::engine::world::{Action, WorldState};
+use crate::copying::copied;
+use crate::flags::PropertyFlags;
+use crate::reads::Reads;
+use crate::survey::space::{LabelSets, narrow};
+use crate::world::{Action, WorldState};
 
-type Timers<P> = SmallVec<<P as crate::engine::protocol::Protocol>::Timer, 8>;
+type Timers<P> = SmallVec<<P as crate::protocol::Protocol>::Timer, 8>;
 
 /// The result of an event at an actor.
 #[derive(Clone, Copy, Default)]

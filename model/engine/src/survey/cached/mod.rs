@@ -15,9 +15,9 @@ pub(super) mod stepper;
 use smallvec::SmallVec;
 
 use super::space::{Expand, Key, Space};
-use crate::engine::reads::Forgetter;
-use crate::engine::reads::{Reads, Scope, declares_all};
-use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
+use crate::reads::Forgetter;
+use crate::reads::{Reads, Scope, declares_all};
+use crate::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use event::Event;
 pub(super) use interner::Interner;
 use interner::KeyBits;

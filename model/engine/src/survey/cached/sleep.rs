@@ -7,8 +7,8 @@
 //! Only duplicates are skipped. The states, their order and their paths stay the same, and sleeping steps are still counted.
 
 use super::Node;
-use crate::engine::survey::space::Successors;
-use crate::engine::survey::visited::Mixed;
+use crate::survey::space::Successors;
+use crate::survey::visited::Mixed;
 
 /// The maximum number of actors. `Footprint` and `Awake` have one bit per actor that is read, one per actor that is
 /// changed, and the rest for events.

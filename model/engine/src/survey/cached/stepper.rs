@@ -7,15 +7,15 @@ use super::event::Event;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{Events, NETWORK, Parts, Tables, VIOLATED};
-use crate::engine::effect::Pair;
-use crate::engine::flags::PropertyFlags;
-use crate::engine::limits::Limits;
-use crate::engine::path::walk;
-use crate::engine::plot::{self, Played, Plot, Stepper};
-use crate::engine::reads::{Forgetter, Piece, Reads};
-use crate::engine::survey::space::LabelSets;
-use crate::engine::verbs::{Move, Obstacle, Verbs};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::effect::Pair;
+use crate::flags::PropertyFlags;
+use crate::limits::Limits;
+use crate::path::walk;
+use crate::plot::{self, Played, Plot, Stepper};
+use crate::reads::{Forgetter, Piece, Reads};
+use crate::survey::space::LabelSets;
+use crate::verbs::{Move, Obstacle, Verbs};
+use crate::world::{Action, ActionOf, World, WorldState};
 
 /// Searches the runs that tell a story, and verifies each violation in the full model, without the caches.
 pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> Played {

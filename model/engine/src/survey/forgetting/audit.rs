@@ -7,11 +7,11 @@ use std::mem::discriminant;
 use foldhash::HashSet;
 
 use super::actions_of;
-use crate::engine::flags::{PropertyFlags, ones};
-use crate::engine::protocol::Protocol;
-use crate::engine::reads::{Forgetter, Piece, Reads, bits_of, flags_for};
-use crate::engine::survey::hasher::by_field;
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::flags::{PropertyFlags, ones};
+use crate::protocol::Protocol;
+use crate::reads::{Forgetter, Piece, Reads, bits_of, flags_for};
+use crate::survey::hasher::by_field;
+use crate::world::{Action, ActionOf, World, WorldState};
 
 /// The most states that are compared for each set of properties that a table can want.
 pub(super) const STATES_PER_SELECTION: usize = 5_000;

@@ -5,12 +5,12 @@ mod audit;
 use stateright::Model;
 
 use super::Searchable;
-use crate::engine::protocol::Protocol;
-use crate::engine::reads::{Forgetter, Reads, declares_all};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::protocol::Protocol;
+use crate::reads::{Forgetter, Reads, declares_all};
+use crate::world::{ActionOf, World, WorldState};
 
 /// The explicit searches of one configuration that forget data.
-pub(in crate::engine) trait Forgetful {
+pub(crate) trait Forgetful {
     fn space(&self, properties: u64) -> Box<dyn Searchable>;
     /// Sets of properties that need different data, each as large as possible.
     fn selections(&self) -> Vec<u64>;

@@ -19,10 +19,10 @@ use stateright::Model;
 use super::hasher::Collector;
 use super::reduced::Reduction;
 use super::space::{Expand, Key, LabelSets, Recent, Space, Successors};
-use crate::engine::flags::PropertyFlags;
-use crate::engine::protocol::Protocol;
-use crate::engine::reads::Piece;
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::flags::PropertyFlags;
+use crate::protocol::Protocol;
+use crate::reads::Piece;
+use crate::world::{ActionOf, World, WorldState};
 use moves::{Moves, Numbers};
 use path::{Cursor, Path};
 

@@ -2,9 +2,9 @@
 
 use foldhash::HashMap;
 
-use crate::engine::protocol::Protocol;
-use crate::engine::survey::cached::Interner;
-use crate::engine::world::{Action, ActionOf, WorldState};
+use crate::protocol::Protocol;
+use crate::survey::cached::Interner;
+use crate::world::{Action, ActionOf, WorldState};
 
 /// An action that names its message by its place in the network, so that few distinct ones exist.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

@@ -8,7 +8,7 @@ pub(super) const LONGEST: usize = 11;
 const ADVANCE: usize = 4;
 
 #[derive(Clone)]
-pub(in crate::engine::survey) struct Path<S> {
+pub(in crate::survey) struct Path<S> {
     root: Arc<S>,
     moves: [u16; LONGEST],
     length: u8,

@@ -2,14 +2,14 @@
 
 use fencepost_fixtures::variants::{FencingRules, Release};
 
-use crate::engine::keys::{Key, positive, require, within};
-use crate::harness::fencing::events::Event;
-use crate::harness::shared::tunable::{Tunable, mutants};
-use crate::protocols::fencing::bounds::Bounds;
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::{Fencing, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::Bounds;
+use crate::fail_over::MISSING;
+use crate::harness::events::Event;
+use crate::mutant::Mutant;
+use crate::{Fencing, Setting};
+use fencepost_engine::harness::tunable::{Tunable, mutants};
+use fencepost_engine::keys::{Key, positive, require, within};
+use fencepost_engine::parts::bugs::Bugs;
 
 const RELEASES: [(&str, Option<Release>); 5] = [
     ("none", None),

@@ -7,16 +7,16 @@ pub mod scenarios;
 use fencepost_fixtures::trace::Protocol as ProtocolName;
 use fencepost_fixtures::variants::{FencingRules, Rules, find};
 
-use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::engine::repeat::same_kind;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::shared::scenario::{Scenario, Scenarios};
-use crate::protocols::fencing::bounds::Bounds;
-use crate::protocols::fencing::message::Msg;
-use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::partitions::Topics;
-use crate::protocols::fencing::{Fencing, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::Bounds;
+use crate::message::Msg;
+use crate::mutant::Mutant;
+use crate::{Fencing, Setting};
+use fencepost_engine::harness::scenario::{Scenario, Scenarios};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::partitions::Topics;
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
+use fencepost_engine::repeat::same_kind;
+use fencepost_engine::world::{Action, ActionOf};
 
 /// Returns the rules of the fencing variant with this name, or `None` if there is no such variant.
 #[must_use]
@@ -86,7 +86,7 @@ impl Catalogue for Fencing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::protocol::Tier::Smoke;
+    use fencepost_engine::protocol::Tier::Smoke;
 
     fn list(variants: &[&'static str]) {
         let mut list = List::of(FIXED, &[]);

@@ -1,10 +1,10 @@
 //! The bounds that expose each mutant.
 
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::harness::shared::scenario::{EXPOSES, Scenarios};
-use crate::protocols::fencing::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
-use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::partitions::Topics;
+use crate::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
+use crate::mutant::Mutant;
+use fencepost_engine::harness::scenario::{EXPOSES, Scenarios};
+use fencepost_engine::parts::partitions::Topics;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 use fencepost_fixtures::variants::Release;
 
 /// Every mutant that a property detects, in the order of the report.

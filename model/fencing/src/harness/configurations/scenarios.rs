@@ -7,9 +7,9 @@ use fencepost_fixtures::variants::Release;
 
 use super::FIXED;
 use super::List;
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::fencing::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
-use crate::protocols::fencing::partitions::Topics;
+use crate::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
+use fencepost_engine::parts::partitions::Topics;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 const EIGHT: [&str; 8] = [
     "no-fencing",

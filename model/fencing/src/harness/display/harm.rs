@@ -2,16 +2,16 @@
 
 use super::scene::{OFFSETS, commit_in, committed, name, outcome, outcome_with_error};
 use super::text::{client, phase, plain};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Harm, last_step, when};
-use crate::engine::world::{Action, Envelope, World, WorldState};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::consumer::Life;
-use crate::protocols::fencing::coordinator::Phase;
-use crate::protocols::fencing::message::{Commit, Msg};
-use crate::protocols::fencing::monitor::judge;
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::fencing::properties::{CLAIMS, clients, culprit, departed, outsider, revival};
+use crate::Fencing;
+use crate::consumer::Life;
+use crate::coordinator::Phase;
+use crate::message::{Commit, Msg};
+use crate::monitor::judge;
+use crate::properties::{CLAIMS, clients, culprit, departed, outsider, revival};
+use fencepost_engine::parts::partitions::Partitions;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Harm, last_step, when};
+use fencepost_engine::world::{Action, Envelope, World, WorldState};
 
 /// Describes how the last step of `walk` violated `property`.
 pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> Option<Harm> {

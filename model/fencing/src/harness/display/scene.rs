@@ -4,17 +4,17 @@ use fencepost_fixtures::variants::CommitCheck;
 
 use super::harm::completed;
 use super::text::{self, client, phase};
-use crate::engine::protocol::{Protocol, Walk};
-use crate::engine::scene::{Row, Scene, Status, last_step, when};
-use crate::engine::world::{Action, Envelope, WorldState};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{Input, Role};
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member};
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::message::{Commit, Heartbeat, Msg, Timer};
-use crate::protocols::fencing::partitions::Topics;
-use crate::protocols::fencing::words::{self, member};
+use crate::Fencing;
+use crate::actors::{Input, Role};
+use crate::consumer::{Consumer, Life};
+use crate::coordinator::{AWAY, Coordinator, Member};
+use crate::fail_over::MISSING;
+use crate::message::{Commit, Heartbeat, Msg, Timer};
+use crate::words::{self, member};
+use fencepost_engine::parts::partitions::Topics;
+use fencepost_engine::protocol::{Protocol, Walk};
+use fencepost_engine::scene::{Row, Scene, Status, last_step, when};
+use fencepost_engine::world::{Action, Envelope, WorldState};
 
 pub(super) const OFFSETS: &str = "offsets";
 

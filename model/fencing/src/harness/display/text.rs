@@ -2,16 +2,16 @@
 
 use std::fmt::{self, Write as _};
 
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::{COORDINATOR, Role};
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member, Phase};
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::message::{Msg, Timer};
-use crate::protocols::fencing::partitions::{Partitions, Topics};
-use crate::protocols::fencing::properties::clients;
-use crate::protocols::fencing::words::{member, message, message_words};
+use crate::Fencing;
+use crate::actors::{COORDINATOR, Role};
+use crate::consumer::{Consumer, Life};
+use crate::coordinator::{AWAY, Coordinator, Member, Phase};
+use crate::fail_over::MISSING;
+use crate::message::{Msg, Timer};
+use crate::properties::clients;
+use crate::words::{member, message, message_words};
+use fencepost_engine::parts::partitions::{Partitions, Topics};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 
 pub(super) fn phase(phase: Phase) -> &'static str {
     match phase {

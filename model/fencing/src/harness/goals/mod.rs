@@ -10,10 +10,10 @@ mod mutants;
 
 use fencepost_fixtures::KafkaError;
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::harness::fencing::configurations::FIXED;
-use crate::harness::shared::goal_list::{Coverage, GoalList};
-use crate::protocols::fencing::labels::Label;
+use crate::harness::configurations::FIXED;
+use crate::labels::Label;
+use fencepost_engine::harness::goal_list::{Coverage, GoalList};
+use fencepost_engine::protocol::{Aim, Goal};
 
 const BASE: &str = "two-members-two-targets";
 
@@ -43,7 +43,7 @@ const SHARED: &[&str] = &[
 /// Returns the property violations and labelled branches for which `export` writes a fencing trace.
 #[must_use]
 pub fn goals() -> Vec<Goal> {
-    let mut list = GoalList::new("fencing");
+    let mut list = GoalList::new("fencing", super::TITLES);
     let base = |variant: &str| format!("{variant}/{BASE}");
     violation(
         &mut list,

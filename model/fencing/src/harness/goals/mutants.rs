@@ -3,11 +3,11 @@
 
 use strum::EnumMessage;
 
-use crate::harness::fencing::configurations::FIXED;
-use crate::harness::fencing::configurations::mutants;
-use crate::harness::shared::goal_list::GoalList;
-use crate::harness::shared::scenario::{Scenarios, Violation};
-use crate::protocols::fencing::mutant::Mutant;
+use crate::harness::configurations::FIXED;
+use crate::harness::configurations::mutants;
+use crate::mutant::Mutant;
+use fencepost_engine::harness::goal_list::GoalList;
+use fencepost_engine::harness::scenario::{Scenarios, Violation};
 
 /// Requests one trace for each planted bug (mutant) and each property that it violates.
 pub(crate) fn goals(list: &mut GoalList) {

@@ -6,14 +6,14 @@ use std::hash::{Hash, Hasher};
 
 use fencepost_fixtures::KafkaError;
 
-use crate::protocols::fencing::actors::Actors;
-use crate::protocols::fencing::assignor::Assignor;
-use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::{Coordinator, Member};
-use crate::protocols::fencing::fail_over::MISSING;
-use crate::protocols::fencing::message::{Commit, Fetch, Heartbeat, Msg};
-use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::fencing::producer::Producer;
+use crate::actors::Actors;
+use crate::assignor::Assignor;
+use crate::consumer::{Consumer, Life};
+use crate::coordinator::{Coordinator, Member};
+use crate::fail_over::MISSING;
+use crate::message::{Commit, Fetch, Heartbeat, Msg};
+use crate::producer::Producer;
+use fencepost_engine::parts::partitions::Partitions;
 
 impl Hash for Actors {
     /// Skips `topics`, which is the same in every state.

@@ -1,13 +1,13 @@
 //! What the timers and properties read, so that the search can cache their results.
 
 use super::forget::forget;
-use crate::engine::reads::{Forgetting, Hints, Reads, Scope};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::actors::ActorState;
-use crate::protocols::fencing::coordinator::Coordinator;
-use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
-use crate::protocols::fencing::properties::{STEP_PROPERTIES, is_owed};
+use crate::Fencing;
+use crate::actors::ActorState;
+use crate::coordinator::Coordinator;
+use crate::message::{Heartbeat, Msg, Timer};
+use crate::properties::{STEP_PROPERTIES, is_owed};
+use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]

@@ -4,16 +4,16 @@ mod steps;
 
 use std::fmt;
 
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Harm, Row, Scene, Status, last_step};
-use crate::protocols::gaps::cluster::{Broker, Cluster, Replica, Step};
-use crate::protocols::gaps::fetch::Response;
-use crate::protocols::gaps::labels::{Label, Labels};
-use crate::protocols::gaps::log::{Batch, Key, Kind, Log, Record};
-use crate::protocols::gaps::monitor::Breach;
-use crate::protocols::gaps::setting::Setting;
-use crate::protocols::gaps::{Gaps, violations};
-use crate::protocols::shared::one_actor::step_of;
+use crate::cluster::{Broker, Cluster, Replica, Step};
+use crate::fetch::Response;
+use crate::labels::{Label, Labels};
+use crate::log::{Batch, Key, Kind, Log, Record};
+use crate::monitor::Breach;
+use crate::setting::Setting;
+use crate::{Gaps, violations};
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Harm, Row, Scene, Status, last_step};
 
 const COMMITTED: &str = "committed";
 

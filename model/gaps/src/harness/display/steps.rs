@@ -1,14 +1,14 @@
 //! Tells a step with the names of the brokers in it. The model's steps name only "the leader".
 
 use super::{action, broker, record};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::Scene;
-use crate::protocols::gaps::Gaps;
-use crate::protocols::gaps::cluster::{Broker, Cluster, Step};
-use crate::protocols::gaps::fetch::Response;
-use crate::protocols::gaps::labels::{Label, Labels};
-use crate::protocols::gaps::setting::Setting;
-use crate::protocols::shared::one_actor::step_of;
+use crate::Gaps;
+use crate::cluster::{Broker, Cluster, Step};
+use crate::fetch::Response;
+use crate::labels::{Label, Labels};
+use crate::setting::Setting;
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::Scene;
 
 /// True if the broker was fenced, and has taken no step since that needs it to be back.
 pub(super) fn is_fenced(walk: &Walk<Gaps>, id: Broker) -> bool {

@@ -1,9 +1,9 @@
 //! Larger configurations, which combine several faults or raise one bound, and clusters of mixed versions.
 
 use super::{FIXED, KAFKA, List};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
-use crate::protocols::replication::mutant::Mutant;
+use crate::bounds::{Bounds, LOST_MESSAGE, Start};
+use crate::mutant::Mutant;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 const BELOW: &str = "kip-320-below-ibp-2.0";
 

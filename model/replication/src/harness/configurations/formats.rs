@@ -5,8 +5,8 @@
 //! therefore truncates to its high watermark, which can lie inside a batch.
 
 use super::{FIXED, List};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
+use crate::bounds::{Bounds, LOST_MESSAGE, Start};
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 /// Adds the configurations with old message formats or batches of two records.
 pub(super) fn formats(list: &mut List) {

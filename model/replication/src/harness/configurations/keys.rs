@@ -2,13 +2,13 @@
 
 use fencepost_fixtures::variants::ReplicationRules;
 
-use crate::engine::keys::{Key, only_existing_brokers, positive, require, within};
-use crate::harness::replication::events::Event;
-use crate::harness::shared::tunable::{Tunable, mutants};
-use crate::protocols::replication::bounds::Bounds;
-use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::replication::{Replication, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::Bounds;
+use crate::harness::events::Event;
+use crate::mutant::Mutant;
+use crate::{Replication, Setting};
+use fencepost_engine::harness::tunable::{Tunable, mutants};
+use fencepost_engine::keys::{Key, only_existing_brokers, positive, require, within};
+use fencepost_engine::parts::bugs::Bugs;
 
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 

@@ -11,17 +11,17 @@ mod simulated;
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::{ReplicationRules, Rules, find};
 
-use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
-use crate::engine::repeat::same_kind;
-use crate::engine::world::{Action, ActionOf};
-use crate::harness::THREE_BROKER_STARTER;
-use crate::harness::shared::scenario::{Scenario, Scenarios};
-use crate::protocols::replication::bounds::{Bounds, led_by};
-use crate::protocols::replication::log::MAX_BROKERS;
-use crate::protocols::replication::message::Timer;
-use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::replication::{Replication, Setting};
-use crate::protocols::shared::bugs::Bugs;
+use crate::bounds::{Bounds, led_by};
+use crate::log::MAX_BROKERS;
+use crate::message::Timer;
+use crate::mutant::Mutant;
+use crate::{Replication, Setting};
+use fencepost_engine::harness::THREE_BROKER_STARTER;
+use fencepost_engine::harness::scenario::{Scenario, Scenarios};
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::protocol::{Catalogue, Configuration, Goal, Tier};
+use fencepost_engine::repeat::same_kind;
+use fencepost_engine::world::{Action, ActionOf};
 
 /// The name of the fixed variant.
 pub const FIXED: &str = "proposal-kept";
@@ -135,7 +135,7 @@ impl Catalogue for Replication {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::protocol::Tier::Smoke;
+    use fencepost_engine::protocol::Tier::Smoke;
 
     #[test]
     #[should_panic(expected = "crashes includes broker C")]

@@ -4,8 +4,8 @@
 //! (`docs/protocols/replication.md` 2.10).
 
 use super::{FIXED, KAFKA, List};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::replication::bounds::{Bounds, Start, led_by};
+use crate::bounds::{Bounds, Start, led_by};
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 const MARKED: &str = "future-replica-marked";
 const ASKS_ONCE: &str = "future-replica-asks-once";

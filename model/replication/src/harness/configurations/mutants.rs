@@ -1,10 +1,10 @@
 //! The bounds that expose each mutant.
 
 use super::FIXED;
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::harness::shared::scenario::Scenarios;
-use crate::protocols::replication::bounds::{Bounds, LATE_RESPONSE, LOST_MESSAGE, Start, led_by};
-use crate::protocols::replication::mutant::Mutant;
+use crate::bounds::{Bounds, LATE_RESPONSE, LOST_MESSAGE, Start, led_by};
+use crate::mutant::Mutant;
+use fencepost_engine::harness::scenario::Scenarios;
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 /// The bounds that expose each mutant. They also run without it, to show that the mutant causes the violation.
 #[allow(clippy::too_many_lines, reason = "it is a table")]

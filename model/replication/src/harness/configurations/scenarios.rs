@@ -2,8 +2,8 @@
 //! The scenarios for mutants are in `mutants.rs`.
 
 use super::{FIXED, KAFKA, List, RENEWED};
-use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::replication::bounds::{Bounds, LATE_RESPONSE, LOST_MESSAGE, Start, led_by};
+use crate::bounds::{Bounds, LATE_RESPONSE, LOST_MESSAGE, Start, led_by};
+use fencepost_engine::protocol::Tier::{Full, Smoke};
 
 /// Adds the scenarios that compare truncation rules (S1 to S3 in `docs/protocols/replication-scenarios.md`).
 pub(super) fn truncation(list: &mut List) {

@@ -4,9 +4,9 @@
 //! visit.
 
 use super::{FIXED, KAFKA, List};
-use crate::engine::protocol::Tier::Full;
-use crate::engine::protocol::Walks;
-use crate::protocols::replication::bounds::Bounds;
+use crate::bounds::Bounds;
+use fencepost_engine::protocol::Tier::Full;
+use fencepost_engine::protocol::Walks;
 
 const WALKS: Walks = Walks { seed: 7, number: 5_000, steps: 100 };
 

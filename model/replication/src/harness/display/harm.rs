@@ -2,18 +2,18 @@
 
 use super::scene::{HIGH_WATERMARK, PRODUCER, committed, future_row};
 use super::text::{broker, entry, leader, message, name, set};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Harm, last_step, when};
-use crate::engine::world::{Action, World, WorldState};
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::{bit, members};
-use crate::protocols::replication::log::Record;
-use crate::protocols::replication::properties::{Breach, CLAIMS, Observed, at_rest, has_returned, lies_in, logs_match};
-use crate::protocols::replication::replica_state::Role;
-use crate::protocols::replication::{Done, Replication};
+use crate::broker::Broker;
+use crate::controller::{bit, members};
+use crate::log::Record;
+use crate::properties::{Breach, CLAIMS, Observed, at_rest, has_returned, lies_in, logs_match};
+use crate::replica_state::Role;
+use crate::{Done, Replication};
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Harm, last_step, when};
+use fencepost_engine::world::{Action, World, WorldState};
 
 /// Describes how `step`, the last one of `walk`, violated `property`.
-pub(in crate::harness::replication) fn harm(
+pub(in crate::harness) fn harm(
     protocol: &Replication,
     walk: &Walk<Replication>,
     step: &Observed<'_>,

@@ -3,15 +3,15 @@
 use fencepost_fixtures::variants::TruncationRule;
 
 use super::text::broker;
-use crate::engine::scene::{Row, Scene};
-use crate::engine::world::{Action, ActionOf};
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::broker::{Broker, Effect};
-use crate::protocols::replication::epochs::Epochs;
-use crate::protocols::replication::labels::Label;
-use crate::protocols::replication::message::Msg;
-use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::replication::replica_state::{Phase, Role};
+use crate::Replication;
+use crate::broker::{Broker, Effect};
+use crate::epochs::Epochs;
+use crate::labels::Label;
+use crate::message::Msg;
+use crate::mutant::Mutant;
+use crate::replica_state::{Phase, Role};
+use fencepost_engine::scene::{Row, Scene};
+use fencepost_engine::world::{Action, ActionOf};
 
 pub(super) fn epoch_cache(row: &mut Row, epochs: Epochs) {
     let entries: Vec<_> = epochs.iter().map(|(epoch, start)| format!("e{epoch}@{start}")).collect();

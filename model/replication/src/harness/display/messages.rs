@@ -3,13 +3,13 @@
 use fencepost_fixtures::variants::{AnsweredEpoch, RequestEpoch};
 
 use super::text::{broker, epoch, message};
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::controller::members;
-use crate::protocols::replication::leader::ReadFetch;
-use crate::protocols::replication::log::UNDEFINED;
-use crate::protocols::replication::message::Msg;
-use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::replication::setting::compares;
+use crate::Replication;
+use crate::controller::members;
+use crate::leader::ReadFetch;
+use crate::log::UNDEFINED;
+use crate::message::Msg;
+use crate::mutant::Mutant;
+use crate::setting::compares;
 
 /// A request with the fields that the release of the broker `src` sends. `None` if those are the usual ones.
 pub(crate) fn as_sent(protocol: &Replication, src: u8, msg: &Msg) -> Option<String> {

@@ -5,16 +5,16 @@
 use std::fmt::{self, Write as _};
 
 use super::messages::{as_sent, circumstances, fetch_in_progress};
-use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::replication::actors::Part;
-use crate::protocols::replication::broker::{Broker, Effect};
-use crate::protocols::replication::controller::{Image, NOBODY, members};
-use crate::protocols::replication::future_replica::{Disk, Future};
-use crate::protocols::replication::labels::description;
-use crate::protocols::replication::log::{Epoch, Log, Offset, Record, UNDEFINED};
-use crate::protocols::replication::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
-use crate::protocols::replication::replica_state::{Entry, Phase, Role};
-use crate::protocols::replication::{Done, Replication};
+use crate::actors::Part;
+use crate::broker::{Broker, Effect};
+use crate::controller::{Image, NOBODY, members};
+use crate::future_replica::{Disk, Future};
+use crate::labels::description;
+use crate::log::{Epoch, Log, Offset, Record, UNDEFINED};
+use crate::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
+use crate::replica_state::{Entry, Phase, Role};
+use crate::{Done, Replication};
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 use fencepost_fixtures::KafkaError;
 
 /// Returns a broker's name, from A to D.

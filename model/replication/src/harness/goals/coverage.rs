@@ -1,8 +1,8 @@
 //! Lists the model's branches (labels) that get a test trace. Each trace is the shortest path to its label, in the
 //! smallest configuration that reaches it.
 
-use crate::harness::shared::goal_list::Coverage;
-use crate::protocols::replication::labels::Label;
+use crate::labels::Label;
+use fencepost_engine::harness::goal_list::Coverage;
 
 /// Each configuration with the labels to search for in it.
 pub(super) const ROWS: &Coverage<Label> = &[

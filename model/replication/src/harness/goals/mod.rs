@@ -5,10 +5,10 @@
 
 mod coverage;
 
-use crate::engine::protocol::{Aim, Goal};
-use crate::harness::replication::configurations::{FIXED, mutants};
-use crate::harness::shared::goal_list::{Broken, GoalList};
-use crate::harness::shared::scenario::Scenarios;
+use crate::harness::configurations::{FIXED, mutants};
+use fencepost_engine::harness::goal_list::{Broken, GoalList};
+use fencepost_engine::harness::scenario::Scenarios;
+use fencepost_engine::protocol::{Aim, Goal};
 
 /// The bugs that this project found, as (trace id, configuration, violated property, sources to cite).
 const FINDINGS: &[(&str, &str, &str, &[&str])] = &[
@@ -59,7 +59,7 @@ const UNREPAIRED: &[Broken] = &[
 ];
 
 pub(crate) fn goals() -> Vec<Goal> {
-    let mut list = GoalList::new("replication");
+    let mut list = GoalList::new("replication", super::TITLES);
     for (id, configuration, property, rests_on) in FINDINGS {
         list.add(id, configuration, Aim::Violation(property), rests_on, Some("-twin"));
     }

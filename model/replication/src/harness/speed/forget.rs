@@ -5,22 +5,22 @@
 
 use fencepost_fixtures::variants::{LateAnswer, RequestEpoch};
 
-use crate::engine::reads::{Forgetting, Needs, Piece};
-use crate::engine::world::Envelope;
-use crate::protocols::replication::actors::ActorState;
-use crate::protocols::replication::bounds::Metadata;
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::{Image, NOBODY};
-use crate::protocols::replication::epochs::EpochEnd;
-use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, Record, UNDEFINED};
-use crate::protocols::replication::message::{Fetched, Msg, Refusal, Sent};
-use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::replication::replica_state::Role;
-use crate::protocols::replication::setting::compares;
-use crate::protocols::replication::{Replication, monitor};
+use crate::actors::ActorState;
+use crate::bounds::Metadata;
+use crate::broker::Broker;
+use crate::controller::{Image, NOBODY};
+use crate::epochs::EpochEnd;
+use crate::log::{Epoch, Log, MAX_BROKERS, Record, UNDEFINED};
+use crate::message::{Fetched, Msg, Refusal, Sent};
+use crate::mutant::Mutant;
+use crate::replica_state::Role;
+use crate::setting::compares;
+use crate::{Replication, monitor};
+use fencepost_engine::reads::{Forgetting, Needs, Piece};
+use fencepost_engine::world::Envelope;
 
 /// The properties that read each kind of data, in the order of the indices below.
-pub(in crate::harness::replication) const READERS: &[&str] =
+pub(in crate::harness) const READERS: &[&str] =
     &["P1a P1b P1c P1d P2b P4b P4c P4d P4e", "P1d", "P3", "P1a P3' P4a P4e P6c P7a P7b P7c P8a P8b P8c"];
 const COMMITS: usize = 0;
 const ACKNOWLEDGEMENTS: usize = 1;
@@ -32,7 +32,7 @@ const ALL_HISTORY: usize = 3;
 /// Stands for any partition epoch that is newer than the broker's.
 const NEWER: Epoch = 100;
 
-pub(in crate::harness::replication) fn declaration(model: &Replication) -> Forgetting<Replication> {
+pub(in crate::harness) fn declaration(model: &Replication) -> Forgetting<Replication> {
     // With a limited batch, the number of unapplied records matters, so none can be dropped. A leader that keeps its
     // role reads the partition epoch of its successor's record. `in_backlog` is argued only for the basic steps.
     let bounds = &model.setting.bounds;
@@ -44,7 +44,7 @@ pub(in crate::harness::replication) fn declaration(model: &Replication) -> Forge
     Forgetting { forget: Some(forget), readers: READERS, backlog_readers: has_backlog.then_some("P6c") }
 }
 
-pub(in crate::harness::replication) fn forget(model: &Replication, needs: Needs, piece: Piece<'_, Replication>) {
+pub(in crate::harness) fn forget(model: &Replication, needs: Needs, piece: Piece<'_, Replication>) {
     match piece {
         Piece::Actor(me, ActorState::Broker(broker)) => {
             in_broker(model, me, broker);

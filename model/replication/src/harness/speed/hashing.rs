@@ -4,13 +4,13 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::protocols::replication::actors::Actors;
-use crate::protocols::replication::broker::Broker;
-use crate::protocols::replication::controller::{Controller, Image};
-use crate::protocols::replication::future_replica::Future;
-use crate::protocols::replication::log::Record;
-use crate::protocols::replication::message::Sent;
-use crate::protocols::replication::replica_state::{Entry, Parked, Remote};
+use crate::actors::Actors;
+use crate::broker::Broker;
+use crate::controller::{Controller, Image};
+use crate::future_replica::Future;
+use crate::log::Record;
+use crate::message::Sent;
+use crate::replica_state::{Entry, Parked, Remote};
 
 impl Hash for Controller {
     fn hash<H: Hasher>(&self, hasher: &mut H) {

@@ -1,5 +1,5 @@
 //! What makes the searches faster without changing their results: hashes, caches and forgetting.
 
-pub(in crate::harness::replication) mod forget;
-pub(in crate::harness::replication) mod hashing;
-pub(in crate::harness::replication) mod reads;
+pub(in crate::harness) mod forget;
+pub(in crate::harness) mod hashing;
+pub(in crate::harness) mod reads;

@@ -1,17 +1,17 @@
 //! What the timers and properties read, so that the search can cache their results.
 
 use super::forget;
-use crate::engine::reads::{Hints, Reads, Scope};
-use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::replication::Replication;
-use crate::protocols::replication::actors::ActorState;
-use crate::protocols::replication::bounds::Bounds;
-use crate::protocols::replication::controller::Image;
-use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
-use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::next::can_apply;
-use crate::protocols::replication::properties::{STEP_PROPERTIES, is_owed, is_periodic, may_truncate};
-use crate::protocols::replication::replica_state::Role;
+use crate::Replication;
+use crate::actors::ActorState;
+use crate::bounds::Bounds;
+use crate::controller::Image;
+use crate::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
+use crate::message::{Msg, Timer};
+use crate::next::can_apply;
+use crate::properties::{STEP_PROPERTIES, is_owed, is_periodic, may_truncate};
+use crate::replica_state::Role;
+use fencepost_engine::reads::{Hints, Reads, Scope};
+use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]
@@ -35,17 +35,17 @@ pub enum View {
 }
 
 /// The properties that read no message and do not test for quiescence.
-pub(in crate::harness::replication) const BY_ACTORS: &str = "P1a P1b P1c P1d P2a P2b P3 P4b P4c P4d P4e P6a P6b P7b";
+pub(in crate::harness) const BY_ACTORS: &str = "P1a P1b P1c P1d P2a P2b P3 P4b P4c P4d P4e P6a P6b P7b";
 
 /// Only a crash or a timeout leaves messages of several connections in flight. Without one, levels for them cost more than
 /// they save.
-pub(in crate::harness::replication) fn peers(bounds: &Bounds) -> u8 {
+pub(in crate::harness) fn peers(bounds: &Bounds) -> u8 {
     let mut faults = bounds.crashes.iter().zip(bounds.fails).take(bounds.brokers.into());
     if faults.any(|(crashes, fails)| *crashes > 0 || fails > 0) { bounds.brokers } else { 0 }
 }
 
 /// Combines an actor's counters that only rise into one measure of progress, with the slowest counter first.
-pub(in crate::harness::replication) fn progress(state: &ActorState) -> u32 {
+pub(in crate::harness) fn progress(state: &ActorState) -> u32 {
     match state {
         ActorState::Controller(one) => {
             one.spent.iter().chain([&one.now.index, &one.last_lost]).map(|n| u32::from(*n)).sum()
@@ -60,7 +60,7 @@ pub(in crate::harness::replication) fn progress(state: &ActorState) -> u32 {
     }
 }
 
-pub(in crate::harness::replication) fn merge_entries(to: &mut ActorState, from: &ActorState) {
+pub(in crate::harness) fn merge_entries(to: &mut ActorState, from: &ActorState) {
     let (ActorState::Controller(to), ActorState::Controller(from)) = (to, from) else {
         unreachable!("only the controller has entries")
     };

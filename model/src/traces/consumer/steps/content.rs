@@ -1,10 +1,10 @@
 //! The model's states, messages and records in the types of a trace.
 
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::consumer::client::{State as PositionState, Thrown};
-use fencepost_core::protocols::consumer::log::{Epoch, Epochs, Kind, Log, Offset, Record, UNDEFINED};
-use fencepost_core::protocols::consumer::message::{Fetched, Msg, NOBODY, Spec};
-use fencepost_core::protocols::consumer::words;
+use fencepost_consumer::client::{State as PositionState, Thrown};
+use fencepost_consumer::log::{Epoch, Epochs, Kind, Log, Offset, Record, UNDEFINED};
+use fencepost_consumer::message::{Fetched, Msg, NOBODY, Spec};
+use fencepost_consumer::words;
+use fencepost_engine::harness::goal_list::parsed;
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::consumer::messages::{Aborted, EpochReply, EpochRequest, OffsetReply, OffsetRequest, Records};
 use fencepost_fixtures::consumer::observed::{Exception, FetchState, OutOfRange, Truncated};

@@ -10,13 +10,13 @@ mod operation;
 
 use std::collections::BTreeMap;
 
-use fencepost_core::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::consumer::broker::Broker;
-use fencepost_core::protocols::consumer::client::Client;
-use fencepost_core::protocols::consumer::log::UNDEFINED;
-use fencepost_core::protocols::consumer::message::{CLUSTER, CONSUMER, Msg, NOBODY, Spec, Timer};
-use fencepost_core::protocols::consumer::{Consumer, Done, words};
+use fencepost_consumer::broker::Broker;
+use fencepost_consumer::client::Client;
+use fencepost_consumer::log::UNDEFINED;
+use fencepost_consumer::message::{CLUSTER, CONSUMER, Msg, NOBODY, Spec, Timer};
+use fencepost_consumer::{Consumer, Done, words};
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use fencepost_fixtures::consumer::{
     Answer, Append, Assign, CONSUMER as PLACE, Configure, Consumer as Vocabulary, Edge, Lead, Message, Metadata,
     NoFields, Operation, Position as Place, Read, ResetPolicy, Setup, State,

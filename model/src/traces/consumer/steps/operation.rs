@@ -1,11 +1,11 @@
 //! The operations of a trace that stand for the model's timers.
 
-use fencepost_core::engine::world::WorldState;
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::consumer::client::{Client, Effect, Thrown};
-use fencepost_core::protocols::consumer::log::{EpochEnd, Offset, UNDEFINED};
-use fencepost_core::protocols::consumer::message::{Target, Timer};
-use fencepost_core::protocols::consumer::{Consumer, Setting};
+use fencepost_consumer::client::{Client, Effect, Thrown};
+use fencepost_consumer::log::{EpochEnd, Offset, UNDEFINED};
+use fencepost_consumer::message::{Target, Timer};
+use fencepost_consumer::{Consumer, Setting};
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::world::WorldState;
 use fencepost_fixtures::consumer::{
     Answer, Append, Assign, CONSUMER as PLACE, Edge, EndTransaction, Follow, Lead, Metadata, Operation,
     Record as Behind, Recreate,

@@ -2,15 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_core::engine::world::Envelope;
-use fencepost_core::harness::replication::display::text;
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::replication::controller::{Image, NOBODY, bit, members};
-use fencepost_core::protocols::replication::future_replica::{Disk, Future};
-use fencepost_core::protocols::replication::log::{Epoch, Log, UNDEFINED};
-use fencepost_core::protocols::replication::message::{Fetched, Msg};
-use fencepost_core::protocols::replication::replica_state::{Phase, Role as ModelRole};
-use fencepost_core::protocols::replication::setting::compares;
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::world::Envelope;
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::replication::messages::{
@@ -22,6 +15,13 @@ use fencepost_fixtures::replication::{
     OffsetSpec, PartitionChange, Role,
 };
 use fencepost_fixtures::variants::{AnsweredEpoch, RequestEpoch, TruncationRule};
+use fencepost_replication::controller::{Image, NOBODY, bit, members};
+use fencepost_replication::future_replica::{Disk, Future};
+use fencepost_replication::harness::display::text;
+use fencepost_replication::log::{Epoch, Log, UNDEFINED};
+use fencepost_replication::message::{Fetched, Msg};
+use fencepost_replication::replica_state::{Phase, Role as ModelRole};
+use fencepost_replication::setting::compares;
 
 use super::Rendering;
 

@@ -10,15 +10,8 @@ mod operation;
 
 use std::collections::BTreeMap;
 
-use fencepost_core::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::replication::broker::{Broker, Effect};
-use fencepost_core::protocols::replication::controller::{Image, members};
-use fencepost_core::protocols::replication::log::Offset;
-use fencepost_core::protocols::replication::message::{Fetched, Msg, Sent, Timer};
-use fencepost_core::protocols::replication::replica_state::Parked;
-use fencepost_core::protocols::replication::step::Input;
-use fencepost_core::protocols::replication::{Done, Replication};
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::{BrokerName, MessageName, RecordName};
 use fencepost_fixtures::replication::observed::TruncatedBelow;
@@ -27,6 +20,13 @@ use fencepost_fixtures::replication::{
     Operation, PartitionChange, Produce, Record, Registers, Replicate, Replication as Vocabulary, Setup, State,
 };
 use fencepost_fixtures::trace::Step;
+use fencepost_replication::broker::{Broker, Effect};
+use fencepost_replication::controller::{Image, members};
+use fencepost_replication::log::Offset;
+use fencepost_replication::message::{Fetched, Msg, Sent, Timer};
+use fencepost_replication::replica_state::Parked;
+use fencepost_replication::step::Input;
+use fencepost_replication::{Done, Replication};
 use stateright::Model;
 
 use self::content::{controller, name, set};
@@ -121,7 +121,7 @@ impl<'a> Rendering<'a> {
             convergence_rounds: None,
             brokers: (0..bounds.brokers).map(name).collect(),
             min_isr: u16::from(bounds.min_isr),
-            elr: fencepost_core::protocols::replication::controller::keeps_elr(&self.world.protocol.setting),
+            elr: fencepost_replication::controller::keeps_elr(&self.world.protocol.setting),
             unclean_election: false,
             rules,
             old_message_format: set(bounds.old_formats),

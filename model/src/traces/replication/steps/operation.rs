@@ -1,14 +1,14 @@
 //! Converts an action to a trace operation, including the metadata records that a broker applies.
 
-use fencepost_core::engine::world::{Action, ActionOf, WorldState};
-use fencepost_core::harness::shared::goal_list::parsed;
-use fencepost_core::protocols::replication::Replication;
-use fencepost_core::protocols::replication::controller::Image;
-use fencepost_core::protocols::replication::message::{Damage, Election as Chosen, Msg, Sent, Timer};
+use fencepost_engine::harness::goal_list::parsed;
+use fencepost_engine::world::{Action, ActionOf, WorldState};
 use fencepost_fixtures::names::MessageName;
 use fencepost_fixtures::replication::{
     Acks, Content, Election, ElectionKind, EpochCheckpoint, Operation, Produce, Record, Start,
 };
+use fencepost_replication::Replication;
+use fencepost_replication::controller::Image;
+use fencepost_replication::message::{Damage, Election as Chosen, Msg, Sent, Timer};
 
 use super::content::{broker_change, id_of, name, partition};
 use super::{NOTHING, Rendering};

@@ -1,12 +1,12 @@
 //! Violations in words.
 
 use super::{COMMITTED, broker, epochs, offsets, role, segment};
-use crate::engine::scene::Harm;
-use crate::protocols::tiering::cluster::{Broker, Cluster};
-use crate::protocols::tiering::epochs::Offset;
-use crate::protocols::tiering::read::read;
-use crate::protocols::tiering::setting::Setting;
-use crate::protocols::tiering::violations::{self, as_leader};
+use crate::cluster::{Broker, Cluster};
+use crate::epochs::Offset;
+use crate::read::read;
+use crate::setting::Setting;
+use crate::violations::{self, as_leader};
+use fencepost_engine::scene::Harm;
 
 /// The subject and the verb for what a replica does, or would do if it were elected.
 fn acts(cluster: &Cluster, id: Broker, does: &str, would_do: &str) -> String {

@@ -8,18 +8,18 @@ use std::fmt;
 
 pub(super) use self::harms::harm;
 pub(super) use self::steps::{action, step};
-use crate::engine::protocol::Walk;
-use crate::engine::scene::{Row, Scene, Status, last_step};
-use crate::protocols::shared::bugs::Bugs;
-use crate::protocols::shared::one_actor::step_of;
-use crate::protocols::tiering::Tiering;
-use crate::protocols::tiering::cluster::{Broker, Cluster, Replica};
-use crate::protocols::tiering::epochs::{Epochs, Offset};
-use crate::protocols::tiering::fetch::Stage;
-use crate::protocols::tiering::log::{Kind, Record};
-use crate::protocols::tiering::remote::{Segment, SegmentId, State, Update};
-use crate::protocols::tiering::setting::{Bounds, Rules, Setting};
-use crate::protocols::tiering::steps::Step;
+use crate::Tiering;
+use crate::cluster::{Broker, Cluster, Replica};
+use crate::epochs::{Epochs, Offset};
+use crate::fetch::Stage;
+use crate::log::{Kind, Record};
+use crate::remote::{Segment, SegmentId, State, Update};
+use crate::setting::{Bounds, Rules, Setting};
+use crate::steps::Step;
+use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::one_actor::step_of;
+use fencepost_engine::protocol::Walk;
+use fencepost_engine::scene::{Row, Scene, Status, last_step};
 
 const COMMITTED: &str = "committed";
 

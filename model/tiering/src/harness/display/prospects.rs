@@ -2,12 +2,12 @@
 //! shows their results beside the state.
 
 use super::offsets;
-use crate::engine::scene::Row;
-use crate::protocols::tiering::cluster::{Broker, Cluster};
-use crate::protocols::tiering::fetch::Stage;
-use crate::protocols::tiering::read::read;
-use crate::protocols::tiering::setting::Setting;
-use crate::protocols::tiering::steps::Step;
+use crate::cluster::{Broker, Cluster};
+use crate::fetch::Stage;
+use crate::read::read;
+use crate::setting::Setting;
+use crate::steps::Step;
+use fencepost_engine::scene::Row;
 
 pub(super) fn add(row: &mut Row, setting: &Setting, cluster: &Cluster, id: Broker) {
     let (replica, view) = (cluster.replica(id), cluster.remote.latest(setting));

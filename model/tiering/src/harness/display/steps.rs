@@ -1,12 +1,12 @@
 //! Steps in words.
 
 use super::{broker, epochs, offsets, segment, update};
-use crate::engine::scene::Scene;
-use crate::protocols::tiering::cluster::{Broker, Cluster};
-use crate::protocols::tiering::fetch::{Response, Stage, respond};
-use crate::protocols::tiering::labels::Label;
-use crate::protocols::tiering::setting::{Context, Setting};
-use crate::protocols::tiering::steps::Step;
+use crate::cluster::{Broker, Cluster};
+use crate::fetch::{Response, Stage, respond};
+use crate::labels::Label;
+use crate::setting::{Context, Setting};
+use crate::steps::Step;
+use fencepost_engine::scene::Scene;
 
 /// A step without its state.
 #[deny(clippy::wildcard_enum_match_arm)]
