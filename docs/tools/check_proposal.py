@@ -4,7 +4,6 @@
 The script applies the page's `diff` blocks, and checks its `shell-session` blocks as check_commands.py does `console`.
 """
 
-import argparse
 import difflib
 import os
 import re
@@ -17,8 +16,6 @@ from pathlib import Path
 from check_commands import BLOCK, COMMAND, ROOT, Session
 
 PAGE = ROOT / "docs/guide/change-a-model.md"
-# The folder of each profile's programs.
-PROFILES = {"edit": "edit", "dev": "debug", "release": "release"}
 
 
 class Clone(Session):
@@ -51,11 +48,7 @@ def copy_repository(folder: Path) -> None:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--profile", choices=PROFILES, default="edit", help="measure another Cargo profile")
-    profile = parser.parse_args().profile
-    page = PAGE.read_text(encoding="utf-8").replace("--profile edit", f"--profile {profile}")
-    page = page.replace("target/edit/", f"target/{PROFILES[profile]}/")
+    page = PAGE.read_text(encoding="utf-8")
     with tempfile.TemporaryDirectory() as folder:
         copy_repository(Path(folder))
         clone = Clone(page, Path(folder), Path(folder))

@@ -197,7 +197,7 @@ impl<P: Protocol> World<P> {
         self.protocol.properties().iter().filter(|claim| !(claim.holds)(self, state))
     }
 
-    pub(crate) fn initial(&self) -> WorldState<P> {
+    pub fn initial(&self) -> WorldState<P> {
         self.init_states().remove(0)
     }
 

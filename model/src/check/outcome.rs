@@ -10,9 +10,9 @@ use fencepost_engine::keys::About;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Counted;
+use fencepost_fixtures::program::printable;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{ModelInstance, Registry};
-use fencepost_fixtures::program::printable;
 use fencepost_run::ledger::Conclusion;
 use serde_json::{Value, json};
 

@@ -5,8 +5,8 @@ use std::num::NonZeroUsize;
 use clap::Args;
 use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Tier;
-use fencepost_registry::Registry;
 use fencepost_fixtures::program::counted;
+use fencepost_registry::Registry;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use crate::error::CliError;

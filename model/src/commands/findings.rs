@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use fencepost_engine::keys::About;
-use fencepost_registry::findings::{Finding, terms};
-use fencepost_registry::config::{Question, key_and_value};
-use fencepost_registry::{GENERAL, Registry, UnknownName};
 use fencepost_fixtures::program::{Encoding, decode, printable, read_bytes};
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_registry::config::{Question, key_and_value};
+use fencepost_registry::findings::{Finding, terms};
+use fencepost_registry::{GENERAL, Registry, UnknownName};
 use fencepost_run::{Outputs, UNFINISHED, write_interim_report, write_report};
 
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};

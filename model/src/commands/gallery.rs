@@ -8,8 +8,8 @@ use clap::Args;
 use fencepost_engine::flags::ones;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
-use fencepost_registry::{ModelInstance, Registry, UnknownName, matches};
 use fencepost_fixtures::program::counted;
+use fencepost_registry::{ModelInstance, Registry, UnknownName, matches};
 use fencepost_run::OutputFolder;
 
 use crate::cause::{Diagnoser, harm_rank};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use fencepost_registry::{Entry, Registry};
 use fencepost_fixtures::yaml;
+use fencepost_registry::{Entry, Registry};
 use fencepost_run::{OutputFolder, Outputs, update_file};
 
 use super::directory::at;

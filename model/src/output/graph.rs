@@ -6,17 +6,17 @@
 
 use std::io::{self, BufWriter, StdoutLock, Write};
 
+use fencepost_compaction::Compaction;
 use fencepost_engine::events::Eventful;
 use fencepost_engine::keys::About;
 use fencepost_engine::path::{Indices, States, walk};
 use fencepost_engine::protocol::Configuration;
 use fencepost_engine::simulate::random_path;
 use fencepost_engine::world::{ActionOf, World, WorldState};
-use fencepost_compaction::Compaction;
 use fencepost_fencing::Fencing;
-use fencepost_replication::Replication;
 use fencepost_registry::config::{Question, ResolvedConfig, configure};
 use fencepost_registry::names::Name;
+use fencepost_replication::Replication;
 use fencepost_run::ignore_closed_pipe;
 use indexmap::IndexSet;
 use serde::Serialize;

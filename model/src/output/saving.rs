@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_fixtures::program::printable;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_fixtures::program::printable;
 use fencepost_run::OutputFolder;
 
 use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};

@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use fencepost_registry::shipped::Shipped;
 use fencepost_fixtures::program::{input_files, is_yaml, read_text};
 use fencepost_fixtures::yaml;
+use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
 use serde::de::IgnoredAny;
 

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
+use fencepost_engine::distributed::expand::Expander;
 use fencepost_engine::distributed::fingerprint::Width;
 use fencepost_engine::distributed::meet::Common;
 use fencepost_engine::distributed::settle::Explored;
@@ -21,7 +22,9 @@ impl Shown for Unseen {
 }
 
 pub(crate) fn task(model: Puzzle, width: Width) -> Task {
-    Arc::new(move |worker, live| distributed::explore(worker, &model, width, live, || None))
+    Arc::new(move |worker, live| {
+        distributed::explore(worker, Box::new(Expander::new(model.clone())), width, live, || None)
+    })
 }
 
 pub(crate) fn common(team: &Team) -> Common {

@@ -14,7 +14,7 @@ fn trace(id: &str) -> Document {
 
 #[test]
 fn the_compaction_model_gives_kafkas_results() {
-    let rules = compaction::configurations::rules("kafka-4.4").expect("a variant");
+    let rules = harness::configurations::rules("kafka-4.4").expect("a variant");
     for name in [
         "abort-entry-after-a-recovery-without-snapshots",
         "empty-fetch-keeps-the-position",

@@ -10,8 +10,8 @@ use foldhash::HashSet;
 use stateright::Model;
 use strum::VariantArray;
 
-use super::tunable::Tunable;
 use crate::corruption::{ACTIVE, Corrupt, HAS_OCCURRED};
+use fencepost_engine::harness::tunable::Tunable;
 use fencepost_engine::protocol::Claim;
 use fencepost_engine::world::World;
 use fencepost_registry::config::{Question, configure};

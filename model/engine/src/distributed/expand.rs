@@ -26,7 +26,7 @@ pub trait Expand {
 }
 
 /// Implements [`Expand`] for a Stateright model.
-pub(crate) struct Expander<M: Model> {
+pub struct Expander<M: Model> {
     model: M,
     properties: Vec<Property<M>>,
     actions: Vec<M::Action>,
@@ -34,7 +34,7 @@ pub(crate) struct Expander<M: Model> {
 }
 
 impl<M: Model> Expander<M> {
-    pub(crate) fn new(model: M) -> Self {
+    pub fn new(model: M) -> Self {
         Self { properties: model.properties(), model, actions: Vec::new(), encoder: Encoder::default() }
     }
 
