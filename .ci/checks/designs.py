@@ -71,8 +71,6 @@ def report(program: str, command: Sequence[str], *, keeps_mutant: bool = False) 
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "report.json")
         full = [program, *command, "--threads=1", f"--json={file}"]
-        # The table needs no search of a baseline.
-        full += ["--format=table"] if command[0] == "check" else []
         run = subprocess.run(full, capture_output=True, text=True, env=environment, check=False)
         if run.returncode not in (0, 1, 2) or not file.exists():
             sys.exit(f"{' '.join(full)} exited with {run.returncode}:\n{run.stdout[:1000]}{run.stderr}")

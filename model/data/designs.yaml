@@ -46,9 +46,6 @@ kips:
       replication/high-watermark/power-failure-of-both:
         bounds: "{brokers} broker(s), {crashes} crash(es) and {epochs} election(s)"
         properties: [follower-log-is-prefix]
-    reported:
-      replication/lost-message: [high-watermark, kip-101]
-      replication/power-failure-of-both: [high-watermark, kip-101]
   KIP-279:
     achieves: stops logs from diverging after fast leader changes
     promises:
@@ -67,11 +64,6 @@ kips:
     - future-replica-marked
     - future-replica-asks-once
     - batch-base-after-cut
-    reported:
-      replication/fast-fail-over: [kip-101, kip-279, kip-320]
-      replication/disk-away: [future-replica-marked, fixed]
-      replication/epoch-that-the-current-replica-lost: [future-replica-asks-once, fixed]
-      replication/middle-of-a-batch: [batch-base-after-cut, fixed]
   KIP-320:
     achieves: fences outdated followers, and lets consumers detect a truncation
     promises:
@@ -94,13 +86,6 @@ kips:
     - leader-detects-not-after-seek
     - find-offsets
     - seek-to-nearest
-    reported:
-      replication/zombie-follower: [kip-279, kip-320]
-      replication/expected-epoch: [kip-279, kip-320, kip-320-first-try]
-      consumer/lost-suffix: [no-epoch, kip-320, leader-detects]
-      consumer/seek-to-offset: [kip-320, leader-detects, leader-detects-not-after-seek]
-      consumer/look-up-then-seek: [find-offsets, find-offsets-and-cache]
-      consumer/stored-no-policy: [kip-320, seek-to-nearest]
   KIP-534:
     achieves: keeps tombstones for delete.retention.ms, and then removes them
     promises:
@@ -120,12 +105,6 @@ kips:
     - checkpoint-list
     - record-header
     - tombstones-only
-    reported:
-      compaction/late-first-round: [segment-mtime, kafka-3.9]
-      compaction/rounds-recur-merged: [segment-mtime, kafka-3.9]
-      compaction/markers: [segment-mtime, kafka-3.9, tombstones-only]
-      compaction/frequent-rounds: [kafka-3.9, checkpoint-pair, checkpoint-list, record-header]
-      compaction/altered-retention: [kafka-3.9, checkpoint-list, record-header]
   KIP-1251:
     achieves: accepts the owner's commit although its member epoch has just risen
     promises:
@@ -140,9 +119,6 @@ kips:
     - revocation-epoch
     - client-exclusion
     - client-listener
-    reported:
-      fencing/two-members-two-targets: [kafka-4.0, kafka-4.2, kafka-4.3, revocation-epoch-bumped, revocation-epoch-kept]
-      fencing/one-commit-answer-lost: [kafka-4.2, kafka-4.3, client-exclusion, client-listener]
 
 proposals:
   no-epoch-to-high-watermark:

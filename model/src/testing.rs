@@ -35,7 +35,7 @@ pub mod check {
             engine: Engine::Auto,
             matrix_of: &|entry| Matrix::read(&options.matrix, entry.name),
             watcher: &|_| Box::new(Nothing),
-            explains: usize::MAX,
+            explains: true,
             start: std::time::Instant::now(),
         };
         let mut outcome = checker.run(plan)?;
@@ -43,7 +43,7 @@ pub mod check {
         for verdict in &mut outcome.report.verdicts {
             (verdict.seconds, verdict.memory_bytes) = (0.0, 0);
         }
-        let table = anstream::adapter::strip_str(&Summary::new(&outcome, false, false).table()).to_string();
+        let table = anstream::adapter::strip_str(&Summary::new(&outcome, false).table()).to_string();
         Ok(Checked { exit_code: outcome.conclusion().exit_code(), table, report: outcome.report })
     }
 }

@@ -1,14 +1,13 @@
-//! Decides the verdict of each run. Nothing changes it afterwards.
+//! Decides the verdict of each run. It only reads the results of the searches, and nothing changes it afterwards.
 
 use std::sync::Arc;
-use std::time::Instant;
 
 use fencepost_engine::limits::StopReason;
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
-use fencepost_registry::{ModelInstance, Registry};
+use fencepost_registry::ModelInstance;
 
-use super::Options;
+use super::experiments::Experiments;
 use super::outcome::{Run, run_of};
 use super::own::ExpectedVerdict;
 use super::plan::Expects;
@@ -43,43 +42,24 @@ pub(crate) struct Judgement {
 }
 
 pub(super) struct Judge<'a> {
-    pub(super) registry: &'a Registry,
-    pub(super) options: &'a Options,
+    /// True if the results become the expected ones.
+    pub(super) is_blessing: bool,
     pub(super) runs: &'a [Run],
     /// What the named bugs have against some runs.
     pub(super) remarks: &'a [(Arc<dyn ModelInstance>, Remark)],
 }
 
 impl Judge<'_> {
-    pub(super) fn judge(&self, run: &Run) -> Judgement {
-        let (start, registry, limits) = (Instant::now(), self.registry, &self.options.limits);
-        let (added, mut refused_causes) = (self.added(run), Vec::new());
-        let violations = run.results.shortest.iter().map(|(index, found)| self.violation(run, *index, found, &added));
-        let violations: Vec<_> = violations.collect();
-        let of_row = run.row.iter().flat_map(|row| differences(run, row));
-        let ignored = run
-            .counted()
-            .ignored
-            .iter()
-            .map(|event| format!("a handler neither changes state nor sends a message: {event}"));
-        let of_story = run
-            .own()
-            .zip(run.story_report.as_ref())
-            .and_then(|(own, story_report)| story_report.difference(&own.expected, run));
-        let mut remarks: Vec<_> = of_story.into_iter().chain(of_row).chain(ignored).map(Remark::Difference).collect();
+    pub(super) fn judge(&self, run: &Run, experiments: Experiments) -> Judgement {
+        let Experiments { remarks: of_experiments, refused_causes, seconds } = experiments;
+        let added = self.added(run);
+        let violations = self.violations(run, &added);
         let has_violation = violations.iter().any(|one| !one.as_expected);
-        let of_bugs = self.remarks.iter().filter(|(instance, _)| Arc::ptr_eq(instance, &run.instance));
-        remarks.extend(of_bugs.map(|(_, remark)| remark.clone()));
-        if let Some(own) = run.own() {
-            remarks.extend(own.differences(run).into_iter().map(Remark::Difference));
-            remarks.extend(own.other_causes(run, &mut refused_causes, registry, limits));
-            remarks.extend(own.missing_evidence(run, registry).map(|advice| Remark::Untested(None, advice)));
-            if remarks.is_empty() && !has_violation {
-                remarks = own.missing_effects(run, registry, limits);
-            }
-        }
-        let (mut cut, mut sentences, mut untested, mut idle_keys) =
-            (run.counted().cut, Vec::new(), Vec::new(), Vec::new());
+        let mut cut = run.counted().cut;
+        let mut sentences = Vec::new();
+        let mut untested = Vec::new();
+        let mut idle_keys = Vec::new();
+        let remarks = self.remarks_on(run).into_iter().chain(of_experiments);
         for remark in remarks {
             match remark {
                 Remark::Difference(sentence) => sentences.push(sentence),
@@ -98,9 +78,41 @@ impl Judge<'_> {
         let mut warnings = run.warnings();
         warnings.retain(|warning| !untested.contains(warning));
         untested.extend(run.own().filter(|_| !idle_keys.is_empty()).map(|own| own.advice_on(&idle_keys)));
-        let verdicts = [vec![self.summary(run, cut, sentences, start)], violations].concat();
+        let verdicts = [vec![self.summary(run, cut, sentences, seconds)], violations].concat();
         let untested = Some(untested.join(" ")).filter(|text| !text.is_empty());
         Judgement { verdicts, untested, idle_keys, refused_causes, added, warnings }
+    }
+
+    /// True if the run fails, whatever its experiments show.
+    pub(super) fn has_objection(&self, run: &Run) -> bool {
+        !self.remarks_on(run).is_empty() || self.violations(run, &self.added(run)).iter().any(|one| !one.as_expected)
+    }
+
+    /// How the run differs from its story, its row, its bug and its question, besides its violations.
+    fn remarks_on(&self, run: &Run) -> Vec<Remark> {
+        let mut sentences = Vec::new();
+        if let Some(own) = run.own()
+            && let Some(story_report) = &run.story_report
+        {
+            sentences.extend(story_report.difference(&own.expected, run));
+        }
+        if let Some(row) = &run.row {
+            sentences.extend(differences(run, row));
+        }
+        if let Some(event) = &run.counted().ignored {
+            sentences.push(format!("a handler neither changes state nor sends a message: {event}"));
+        }
+        let mut remarks: Vec<_> = sentences.into_iter().map(Remark::Difference).collect();
+        let of_bugs = self.remarks.iter().filter(|(instance, _)| Arc::ptr_eq(instance, &run.instance));
+        remarks.extend(of_bugs.map(|(_, remark)| remark.clone()));
+        if let Some(own) = run.own() {
+            remarks.extend(own.differences(run).into_iter().map(Remark::Difference));
+        }
+        remarks
+    }
+
+    fn violations(&self, run: &Run, added: &[&str]) -> Vec<Verdict> {
+        run.results.shortest.iter().map(|(index, found)| self.violation(run, *index, found, added)).collect()
     }
 
     /// The baseline has a violation too if the same steps violate the property there, or if its own has the same cause.
@@ -115,10 +127,10 @@ impl Judge<'_> {
         run.paths().filter(is_added).map(|(_, id, _)| id).collect()
     }
 
-    /// `start` is when the judging began, which can take searches of its own.
-    fn summary(&self, run: &Run, cut: Option<StopReason>, differences: Vec<String>, start: Instant) -> Verdict {
+    /// `seconds` is the time of the run's experiments.
+    fn summary(&self, run: &Run, cut: Option<StopReason>, differences: Vec<String>, seconds: f64) -> Verdict {
         let (counted, found) = (run.counted(), cut.map_or(Answer::Holds, Answer::Cut));
-        let is_known = run.row.is_some() || run.job.expects != Expects::Matrix || self.options.bless;
+        let is_known = run.row.is_some() || run.job.expects != Expects::Matrix || self.is_blessing;
         let some_fail = counted.failed != 0 || run.row.as_ref().is_some_and(|row| !row.fails.is_empty());
         Verdict {
             configuration: run.instance.name().to_owned(),
@@ -135,7 +147,7 @@ impl Judge<'_> {
             generated: counted.progress.generated,
             depth: None,
             simulated: run.instance.walks(),
-            seconds: run.results.seconds + start.elapsed().as_secs_f64(),
+            seconds: run.results.seconds + seconds,
             memory_bytes: counted.cost.memory_bytes,
         }
     }
@@ -148,7 +160,7 @@ impl Judge<'_> {
         };
         let accepted = if shortest.path.is_some() { found } else { Answer::Holds };
         let expected = match (run.job.expects, run.own().and_then(|own| own.expected.verdicts.get(&index))) {
-            _ if self.options.bless => found,
+            _ if self.is_blessing => found,
             (Expects::Matrix, _) => run.row.as_ref().map_or(Answer::Unknown, |row| {
                 row.fails.get(property.id).map_or(Answer::Holds, |steps| Answer::FailsIn(*steps))
             }),

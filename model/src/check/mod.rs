@@ -9,7 +9,8 @@
 //! | `memory` | returns a finished search's memory |
 //! | [`spread`] | runs each search across several workers |
 //! | `confirmation` | whether the runs have shown a named bug |
-//! | `judge` | decides each run's verdict |
+//! | `experiments` | the further searches that a question's verdict needs |
+//! | `judge` | decides each run's verdict, and starts no search |
 //! | [`verdict`] | the lines of the report, and the comparison with the matrix |
 //! | [`outcome`] | the judged runs |
 //! | [`counterexample`] | a violation in short |
@@ -26,6 +27,7 @@ mod confirmation;
 pub(crate) mod counterexample;
 pub(crate) mod effects;
 pub(crate) mod elsewhere;
+mod experiments;
 pub(crate) mod idle_bounds;
 mod judge;
 pub(crate) mod length;
@@ -45,7 +47,7 @@ pub(crate) mod verdict;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use fencepost_engine::distributed::team::TeamError;
 use fencepost_engine::limits::{Limits, peak_bytes};
@@ -54,6 +56,7 @@ use fencepost_registry::{Entry, ModelInstance, Registry, UnknownName};
 use crate::matrix::{Matrix, MatrixError, Row};
 
 use confirmation::Confirmations;
+use experiments::Experiments;
 use judge::Judge;
 use outcome::{CheckResult, Run};
 use plan::{Expects, FEW, Job, Plan};
@@ -68,6 +71,8 @@ use verdict::{Dead, Place, Report};
 pub(crate) const SMOKE_LABEL_STATES: usize = 20_000;
 /// `check --all` collects coverage labels from this many states per configuration.
 pub(crate) const FULL_LABEL_STATES: usize = 1_000_000;
+/// The time after `--time-limit` in which the violations that were found may still be explained.
+const EXPLAINING: Duration = Duration::from_secs(5);
 
 /// The options of a check.
 #[derive(Clone, Debug)]
@@ -117,8 +122,8 @@ pub(crate) struct Checker<'a> {
     pub(crate) matrix_of: &'a dyn Fn(&Entry) -> Result<Matrix, MatrixError>,
     /// Gives the watcher of these searches. It is dropped when they have ended.
     pub(crate) watcher: &'a dyn Fn(&[Job]) -> Box<dyn Watcher>,
-    /// The most failures whose counterexamples a report tells. Each takes further experiments.
-    pub(crate) explains: usize,
+    /// False if nobody reads the counterexamples, each of which takes further experiments.
+    pub(crate) explains: bool,
     /// The start of the time that the report gives. Planning belongs to it, because it can search too.
     pub(crate) start: Instant,
 }
@@ -140,8 +145,7 @@ impl Checker<'_> {
         // Only the local search collects labels, so a distributed check cannot report unreached ones.
         let whole = plan.is_whole && options.spread.is_none();
         let (judged, others) = plan.jobs.split_at(plan.jobs.partition_point(Job::is_judged));
-        let (mut runs, mut places) =
-            self.search(judged, &matrices, whole, plan.is_brief.then(|| plan.columns()).as_ref())?;
+        let (mut runs, mut places) = self.search(judged, &matrices, whole, Some(&plan.columns()))?;
         let is_cut = |runs: &[Run]| runs.iter().any(|run| run.results.cut().is_some());
         let mut confirmations = Confirmations::of(&plan.comparisons, &runs, registry, &options.limits);
         if confirmations.needs_all_states && !is_cut(&runs) {
@@ -160,35 +164,52 @@ impl Checker<'_> {
         if options.bless {
             report.blessed = bless(&matrices, &runs, options)?;
         }
-        // The other columns are as large as the searches that a limit has ended, or that needed several machines.
+        let remarks = &confirmations.remarks;
+        let judge = Judge { is_blessing: options.bless, runs: &runs, remarks };
+        let mut experiments: Vec<_> =
+            runs.iter().map(|run| Experiments::on(run, &judge, registry, &options.limits)).collect();
+        // The columns that are only printed come last, so that they cannot use up the time of a verdict. They are as large
+        // as the searches that a limit has ended, or that needed several machines.
         let has_hosts = options.spread.as_ref().is_some_and(|spread| spread.team.hosts.len() > 1);
         if !others.is_empty() && !is_cut(&runs) && !has_hosts {
             runs.extend(self.search(others, &[], false, None)?.0);
+            experiments.resize_with(runs.len(), Experiments::default);
         }
-        let judge = Judge { registry, options, runs: &runs, remarks: &confirmations.remarks };
-        let judgements: Vec<_> = runs.iter().map(|run| judge.judge(run)).collect();
-        let mut failures = 0;
+        let judge = Judge { is_blessing: options.bless, runs: &runs, remarks };
+        let judgements: Vec<_> = runs.iter().zip(experiments).map(|(run, made)| judge.judge(run, made)).collect();
         for (run, judgement) in runs.iter_mut().zip(judgements) {
             run.judged = judgement;
-            if !run.job.is_judged() {
-                continue;
-            }
-            let experiments = Instant::now();
-            // A rule that the story has not reached may take effect with another timing.
-            if run.unexpected().next().is_none() {
-                run.story_report.iter_mut().for_each(|story_report| story_report.vary(registry, &options.limits));
-            }
-            if !run.passes() && failures < self.explains && (failures < FEW || run.job.is_named) {
-                failures += 1;
-                run.explain(registry);
-            }
-            run.judged.verdicts[0].seconds += experiments.elapsed().as_secs_f64();
         }
+        self.explain(&mut runs);
         for run in runs.iter().filter(|run| run.job.is_judged()) {
             report.add(run, options.spread.as_ref());
         }
         (report.seconds, report.peak_memory_bytes) = (start.elapsed().as_secs_f64(), peak_bytes().unwrap_or(0));
         Ok(CheckResult { plan, report, runs, confirmed: confirmations.confirmed })
+    }
+
+    /// Adds what a report says beside the verdicts: the counterexamples, and the variations of a story that has passed.
+    fn explain(&self, runs: &mut [Run]) {
+        let mut failures = 0;
+        for run in runs.iter_mut().filter(|run| run.job.is_judged()) {
+            let start = Instant::now();
+            // A rule that the story has not reached may take effect with another timing.
+            if run.unexpected().next().is_none()
+                && let Some(story_report) = &mut run.story_report
+            {
+                story_report.vary(self.registry, &self.options.limits);
+            }
+            if self.explains && !run.passes() && (failures < FEW || run.job.is_named) && !self.is_overdue() {
+                failures += 1;
+                run.explain(self.registry);
+            }
+            run.judged.verdicts[0].seconds += start.elapsed().as_secs_f64();
+        }
+    }
+
+    /// True once the time for explanations is over too.
+    fn is_overdue(&self) -> bool {
+        self.options.limits.deadline.is_some_and(|deadline| deadline.elapsed() > EXPLAINING)
     }
 
     /// Searches the jobs, and names the causes of their violations. With `columns`, only the rows of those are wanted.
@@ -235,17 +256,21 @@ impl Checker<'_> {
         };
         let mut runs = Vec::new();
         for ((job, item), (results, decider)) in jobs.into_iter().zip(items).zip(results.into_iter().zip(deciders)) {
-            let has_ended = method.rows_of(&item).is_some_and(|rows| rows.have_failed(results.failed()));
-            runs.push(Run::new(job, item.row, (results, decider, None), has_ended, &options.limits));
+            let rows = if decider.can_keep_to_rows() { method.rows_of(&item) } else { None };
+            runs.push(Run::new(job, item.row, (results, decider, None), rows, &options.limits));
         }
         for (job, look) in stories.into_iter().zip(looks) {
             let (results, story_report) = told(job, &item(job), look, options);
-            runs.push(Run::new(job, None, (results, Decider::Story, Some(story_report)), false, &options.limits));
+            runs.push(Run::new(job, None, (results, Decider::Story, Some(story_report)), None, &options.limits));
         }
         // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
         drop(watcher);
         let mut unnamed = 0;
         for run in runs.iter_mut().filter(|_| !options.bless) {
+            // The verdict of a bug's column can depend on its causes. The others only print them.
+            if run.job.is_asked && self.is_overdue() {
+                continue;
+            }
             let differing = run.differing_from_row();
             unnamed += usize::from(differing != 0);
             run.name_causes(run.job.explained | if unnamed <= FEW { differing } else { 0 }, self.registry);

@@ -20,6 +20,7 @@ use super::counterexample::Counterexample;
 use super::judge::Judgement;
 use super::own::OwnCheck;
 use super::plan::{Expects, Job, Plan};
+use super::rows::Rows;
 use super::schedule::{Decider, Results};
 use super::scope::Unviolated;
 use super::story::{StoryReport, Variation};
@@ -42,7 +43,7 @@ pub(crate) struct Run {
     /// If the model panicked, the steps that lead there.
     pub(crate) failed_assertion: Option<FailedAssertion>,
     /// True if the search ended because every row of its table had failed. It then says nothing about other properties.
-    pub(super) ended_at_rows: bool,
+    pub(crate) ended_at_rows: bool,
     /// The causes of the violations, by the property's id.
     pub(crate) causes: BTreeMap<&'static str, Diagnosis>,
     pub(crate) judged: Judgement,
@@ -58,7 +59,7 @@ impl Run {
         job: &Job,
         mut row: Option<Row>,
         (results, decider, story_report): (Results, Decider, Option<StoryReport>),
-        has_failed_rows: bool,
+        rows: Option<Rows>,
         limits: &Limits,
     ) -> Self {
         let (instance, counted) =
@@ -66,10 +67,14 @@ impl Run {
         if let Some(row) = &mut row {
             decider.adapt(row, instance, counted);
         }
-        let (mut unviolated, ended_at_rows) =
-            (Unviolated::of(instance, counted), has_failed_rows && results.cut().is_none());
-        if let (Some(rest), Decider::Lean { unchecked }) = (&mut unviolated, decider) {
-            rest.skip(instance, unchecked & !counted.failed);
+        let ended_at_rows = results.cut().is_none() && rows.is_some_and(|rows| rows.have_failed(counted.failed));
+        let mut unviolated = Unviolated::of(instance, counted);
+        if let Some(rest) = &mut unviolated {
+            let beyond_rows = rows.map_or(0, |rows| !rows.shown);
+            rest.skip_beyond_rows(instance, beyond_rows & !counted.failed);
+            if let Decider::Lean { unchecked } = decider {
+                rest.skip(instance, unchecked & !beyond_rows & !counted.failed);
+            }
         }
         // A search that has not visited all states does not know which faults never occur.
         unviolated.iter_mut().filter(|_| ended_at_rows).for_each(|rest| rest.observed = None);
@@ -276,7 +281,7 @@ impl CheckResult {
     }
 
     /// The contents of the `--report` file.
-    pub(crate) fn json(&self) -> String {
+    pub(crate) fn json(&self) -> Value {
         let (mut json, conclusion) = (json!(self.report), self.conclusion());
         json["exit_code"] = json!(conclusion.exit_code());
         json["version"] = json!(env!("CARGO_PKG_VERSION"));
@@ -337,7 +342,7 @@ impl CheckResult {
                 add_cause(line, run.causes.get(id));
             }
         }
-        format!("{json:#}\n")
+        json
     }
 }
 

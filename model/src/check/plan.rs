@@ -59,8 +59,8 @@ pub(crate) struct Plan {
     pub(crate) comparisons: Vec<Comparison>,
     /// True if no argument selects configurations, so that all of the matrix is checked.
     pub(crate) is_whole: bool,
-    /// True if only the rows of the KIPs' tables are printed.
-    pub(crate) is_brief: bool,
+    /// True if the searches of a KIP's columns go beyond the properties in its rows.
+    pub(crate) has_alternatives: bool,
     /// The large configurations that match the arguments but need `--all`.
     pub(crate) not_run: Vec<String>,
     /// What the models of the named Kafka releases assume.
@@ -134,34 +134,39 @@ impl Plan {
         self.jobs.push(Job { own: Some(own), ..job });
     }
 
-    /// Adds the searches that a comparison needs. With `has_tables`, those include the columns that decide nothing.
-    pub(crate) fn add_comparison(&mut self, comparison: Comparison, has_tables: bool, registry: &Registry) {
-        let (is_brief, is_kip) = (self.is_brief, comparison.kip.is_some());
-        let others = comparison.reported.iter().chain(comparison.alternatives.iter().flatten()).filter(|_| !is_brief);
-        for config in others.chain(comparison.rejected.iter().map(|one| &one.config)) {
-            self.column(config, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
+    /// Adds the searches of a comparison, including those of the columns that decide nothing.
+    pub(crate) fn add_comparison(&mut self, comparison: Comparison, registry: &Registry) {
+        let rejected = comparison.rejected.iter().map(|one| &one.config);
+        for config in comparison.alternatives.iter().flatten().chain(rejected) {
+            self.column(config, Expects::Anything, registry).explained = u64::MAX;
         }
+        let is_kip = comparison.kip.is_some();
         let is_past = comparison.bugs.iter().any(|(bug, _)| bug.past().is_some());
         for table in &comparison.tables {
-            let has_change = table.column(Column::Change).is_some();
+            let needs_only_rows = is_kip && !self.has_alternatives && table.column(Column::Change).is_none();
             for (column, config) in &table.columns {
                 let expects = match column {
                     Column::Change => Expects::Baseline,
-                    _ if is_kip || *column == Column::Before || *column == Column::With && is_past => Expects::Anything,
-                    _ if has_tables => Expects::Nothing,
-                    _ => continue,
+                    Column::Before => Expects::Anything,
+                    Column::With if is_past => Expects::Anything,
+                    Column::With | Column::Latest if is_kip => Expects::Anything,
+                    Column::With | Column::Latest => Expects::Nothing,
                 };
                 let job = self.column(config, expects, registry);
-                job.explained |= if is_brief && is_kip && !has_change { rows_of(table) } else { u64::MAX };
+                job.explained |= if needs_only_rows { rows_of(table) } else { u64::MAX };
                 if *column == Column::Change {
                     job.baseline = table.column(Column::With).or(Some(table.before())).cloned();
                 }
             }
         }
+        // A KIP's table need not have the bounds in which one of its bugs appears.
+        let explained = if self.has_alternatives { u64::MAX } else { 0 };
         for table in comparison.bugs.iter().flat_map(|(_, tables)| tables) {
-            let is_known = self.jobs.iter().any(|job| job.fills(table.before()));
-            for (_, config) in table.columns.iter().filter(|(column, _)| !is_known && *column != Column::Latest) {
-                self.column(config, Expects::Anything, registry).explained |= if is_brief { 0 } else { u64::MAX };
+            if self.jobs.iter().any(|job| job.fills(table.before())) {
+                continue;
+            }
+            for (_, config) in table.columns.iter().filter(|(column, _)| *column != Column::Latest) {
+                self.column(config, Expects::Anything, registry).explained |= explained;
             }
         }
         self.comparisons.push(comparison);
@@ -191,19 +196,24 @@ impl Plan {
     /// The columns of the KIPs' tables within the user's own bounds. Their searches can end when all rows have failed.
     pub(crate) fn columns(&self) -> Columns {
         let mut all = Columns::new();
-        for comparison in &self.comparisons {
-            let has_rows = |table: &&Table| table.wording.is_some() && table.column(Column::Change).is_none();
-            for table in comparison.tables.iter().filter(|table| table.changes.is_some()).filter(has_rows) {
-                for (column, config) in &table.columns {
-                    let rows: &mut Rows = all.entry(config.instance.name().to_owned()).or_default();
-                    rows.shown |= rows_of(table);
-                    rows.has_others |= *column == Column::Before;
-                    rows.is_latest |= *column == Column::Latest;
-                }
-            }
-            // A rejected design has a row of its own.
-            all.retain(|name, _| comparison.rejected.iter().all(|one| one.config.instance.name() != name));
+        if self.has_alternatives {
+            return all;
         }
+        let mut whole: Vec<_> = self.jobs.iter().filter(|job| job.is_asked).map(|job| job.instance.name()).collect();
+        for table in self.comparisons.iter().flat_map(|comparison| &comparison.tables) {
+            if table.changes.is_none() || table.wording.is_none() || table.column(Column::Change).is_some() {
+                whole.extend(table.columns.iter().map(|(_, config)| config.instance.name()));
+                continue;
+            }
+            for (column, config) in &table.columns {
+                let rows: &mut Rows = all.entry(config.instance.name().to_owned()).or_default();
+                rows.shown |= rows_of(table);
+                rows.has_others |= *column == Column::Before;
+                rows.is_latest |= *column == Column::Latest;
+            }
+        }
+        // Another argument can ask for all properties of the same configuration.
+        all.retain(|name, _| !whole.contains(&name.as_str()));
         all
     }
 }

@@ -134,6 +134,11 @@ pub(crate) enum Decider {
 }
 
 impl Decider {
+    /// False for a search that checks every property in every state, even if only the rows of a table are wanted.
+    pub(super) fn can_keep_to_rows(self) -> bool {
+        !matches!(self, Self::Stateright | Self::Walks | Self::Workers | Self::Story)
+    }
+
     /// Removes from a row of the matrix what only the explicit search can confirm.
     pub(super) fn adapt(self, row: &mut Row, instance: &dyn ModelInstance, counted: &Counted) {
         if matches!(self, Self::Symbolic { other_count: true } | Self::Lean { .. } | Self::Reduced) {
@@ -270,7 +275,7 @@ impl Job<'_> {
             ..Request::new(&options.limits, &self.reporter)
         };
         let (mut results, mut decider) = run(method.engine, options, whole, &request, &self.reporter);
-        let has_skipped = has_others && !is_short && !matches!(decider, Decider::Stateright | Decider::Walks);
+        let has_skipped = has_others && !is_short && decider.can_keep_to_rows();
         if has_skipped && results.cut().is_none() && rows.is_some_and(|rows| !rows.have_failed(results.failed())) {
             let rows_alone = results;
             (results, decider) =

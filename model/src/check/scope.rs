@@ -15,6 +15,7 @@ use fencepost_registry::{ModelInstance, Registry};
 use serde::Serialize;
 
 const LEAN: &str = "by the lean search";
+const BEYOND_ROWS: &str = "without --alternatives";
 /// The bounds in which a group rebalances, and no member is meant to commit.
 const MEMBERSHIP: [(&str, &str); 2] = [
     ("fencing", "!commits !transactions targets|subscriptions|leaves|outside"),
@@ -107,7 +108,12 @@ pub(crate) struct Unchecked {
 impl Unchecked {
     /// True if `--unconditional` would check the properties.
     pub(crate) fn is_condition(&self) -> bool {
-        self.when != LEAN
+        self.when != LEAN && !self.is_beyond_rows()
+    }
+
+    /// True if the properties were left out because a KIP's table has no row for them.
+    pub(crate) fn is_beyond_rows(&self) -> bool {
+        self.when == BEYOND_ROWS
     }
 }
 
@@ -149,10 +155,24 @@ impl Unviolated {
 
     /// Notes that a lean search left out these properties, one bit each.
     pub(crate) fn skip(&mut self, instance: &dyn ModelInstance, skipped: u64) {
+        self.leave_out(instance, skipped, LEAN);
+    }
+
+    /// Notes that the search was only for the rows of a KIP's table, so it says nothing about these properties.
+    pub(super) fn skip_beyond_rows(&mut self, instance: &dyn ModelInstance, skipped: u64) {
+        let ids = self.leave_out(instance, skipped, BEYOND_ROWS);
+        self.exercised.retain(|id| !ids.contains(id));
+    }
+
+    /// Returns the ids of the properties.
+    fn leave_out(&mut self, instance: &dyn ModelInstance, skipped: u64, when: &'static str) -> Vec<&'static str> {
         let properties = instance.properties().into_iter().enumerate();
         let ids: Vec<_> = properties.filter(|(index, _)| skipped >> index & 1 == 1).map(|(_, one)| one.id).collect();
         self.not_exercised.retain(|id| !ids.contains(id));
-        self.unchecked.extend((!ids.is_empty()).then_some(Unchecked { when: LEAN, properties: ids }));
+        if !ids.is_empty() {
+            self.unchecked.push(Unchecked { when, properties: ids.clone() });
+        }
+        ids
     }
 
     /// The result of the unviolated property with this id.

@@ -18,7 +18,7 @@ use fencepost_run::ledger::Conclusion;
 use super::checkout;
 use crate::check::outcome::CheckResult;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
-use crate::check::plan::{Expects, FEW, Job, Plan};
+use crate::check::plan::{Expects, Job, Plan};
 use crate::check::schedule::Engine;
 use crate::check::spread::Spread;
 use crate::check::{Checker, Options};
@@ -26,14 +26,14 @@ use crate::embedded::Starter;
 use crate::error::CliError;
 use crate::matrix::Matrix;
 use crate::output::announcer::Announcer;
-use crate::output::reports::Reports;
+use crate::output::reports::{Rendered, Reports};
 use crate::question_file;
 use crate::render::check::ci;
 use crate::render::check::summary::Summary;
 use crate::request::expectations::with_causes;
 use crate::request::limits::{LimitArgs, threads};
 use crate::request::overrides::Overrides;
-use crate::request::plan::{Printed, Request};
+use crate::request::plan::Request;
 use crate::request::question_files;
 use crate::terminal::{print, warn};
 
@@ -82,8 +82,8 @@ pub(super) struct Arguments {
     /// In the summary, also list the bounds, the properties that hold, all absent faults and the assumptions
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
-    /// In a KIP's summary, also check the designs that it did not take, each with its source's reason and our analysis
-    #[arg(long, help_heading = "Reports")]
+    /// For a KIP, also check the designs that it did not take, and the properties that its table has no row for
+    #[arg(long, help_heading = "Question")]
     alternatives: bool,
     /// Write a report for test dashboards to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
@@ -158,9 +158,12 @@ impl Arguments {
         let is_file = |argument: &mut String| question_files::is_question(argument);
         let files: Vec<_> = self.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.overrides.files.extend(files);
-        if self.list || self.print_config {
-            let jobs = self.plan(registry)?.jobs;
-            if self.list { list(&jobs) } else { self.print_file(&jobs, registry) }?;
+        if self.print_config {
+            self.print_file(&self.request(registry).only_question()?, registry)?;
+            return Ok(None);
+        }
+        if self.list {
+            list(&self.request(registry).plan()?.jobs)?;
             return Ok(None);
         }
         let directory = self.matrix.clone().or_else(|| Some(checkout(registry)?.join("model/matrix")));
@@ -170,49 +173,36 @@ impl Arguments {
         let mut outputs = Outputs::reading(questions.chain(self.hosts.clone()).chain(matrices));
         let reports = Reports::claim([&self.report, &self.junit, &self.markdown].map(Option::as_deref), &mut outputs)?;
         let check = |plan| self.check(plan, start, directory.as_deref(), &reports, registry);
-        let outcome = self.plan(registry).and_then(check);
+        let outcome = self.request(registry).plan().and_then(check);
         let outcome = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
-        let summary = Summary::new(&outcome, self.verbose, self.alternatives);
-        let printed = print(if self.format == Format::Summary { summary.text() } else { summary.table() });
-        let saved = reports.write([&|| outcome.json(), &|| ci::junit(&summary), &|| ci::markdown(&summary)]);
         if !outcome.plan.is_whole && !outcome.plan.not_run.is_empty() {
             warn(&format!(
                 "large configurations that match but were not run: {}; add --all",
                 outcome.plan.not_run.len()
             ));
         }
-        saved?;
-        printed?;
+        let summary = Summary::new(&outcome, self.verbose);
+        let text = if self.format == Format::Summary { summary.text() } else { summary.table() };
+        reports.publish(&text, None, || Rendered {
+            json: outcome.json(),
+            junit: ci::junit(&summary),
+            markdown: ci::markdown(&summary),
+        })?;
         Ok(Some(outcome.conclusion()))
     }
 
-    fn plan(&self, registry: &Registry) -> Result<Plan, CliError> {
-        let has_report = self.report.is_some() || self.junit.is_some() || self.markdown.is_some();
-        let printed = match self.format {
-            _ if self.print_config => Printed::File,
-            _ if self.list => Printed::Verdicts,
-            Format::Summary if !has_report && !self.verbose => Printed::Brief,
-            Format::Table if self.markdown.is_none() => Printed::Verdicts,
-            _ => Printed::Tables,
-        };
-        let walks = self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth });
-        let Self { globs: arguments, overrides, alternatives, .. } = self;
+    fn request<'a>(&'a self, registry: &'a Registry) -> Request<'a> {
         Request {
-            arguments,
-            overrides,
-            walks,
+            arguments: &self.globs,
+            overrides: &self.overrides,
+            walks: self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth }),
             all: self.all || self.list,
-            alternatives: *alternatives,
-            printed,
+            alternatives: self.alternatives,
             registry,
         }
-        .plan()
     }
 
-    fn print_file(&self, jobs: &[Job], registry: &Registry) -> Result<(), CliError> {
-        let [Job { own: Some(check), .. }] = jobs else {
-            return Err(CliError::Usage("--print-config takes one configuration"));
-        };
+    fn print_file(&self, check: &OwnCheck, registry: &Registry) -> Result<(), CliError> {
         let (expected, _) = with_causes(check, registry, &self.limits.without_signals());
         // A story keeps its comments if it is built in, or if there is nothing to fill in.
         let is_final = |file: &Path| !file.exists() || file.is_file() && expected.causes == check.expected.causes;
@@ -260,7 +250,8 @@ impl Arguments {
             limits: self.limits.limits(),
             spread: spread(self)?,
         };
-        let (is_summary, columns) = (self.format == Format::Summary, plan.columns());
+        let is_patient = self.format == Format::Summary && !self.verbose;
+        let columns = plan.columns();
         let checker = Checker {
             registry,
             options,
@@ -269,10 +260,8 @@ impl Arguments {
                 Some(directory) => Ok(Matrix::read(directory, entry.name)?.with_later_properties(entry.model())),
                 None => Ok(Matrix::embedded(entry.model())),
             },
-            watcher: &|jobs| {
-                Box::new(Announcer::new(jobs, reports, options, is_summary && !self.verbose, columns.clone()))
-            },
-            explains: if is_summary || self.junit.is_some() || self.markdown.is_some() { usize::MAX } else { FEW },
+            watcher: &|jobs| Box::new(Announcer::new(jobs, reports, options, is_patient, columns.clone())),
+            explains: true,
             start,
         };
         Ok(checker.run(plan)?)
@@ -348,7 +337,7 @@ fn quiet_connections() {
 }
 
 fn list(jobs: &[Job]) -> Result<(), CliError> {
-    for Job { instance, .. } in jobs {
+    for Job { instance, .. } in jobs.iter().filter(|job| job.is_judged()) {
         let tier = match instance.tier() {
             Tier::Smoke => "smoke",
             Tier::Full => "full",

@@ -169,7 +169,7 @@ impl Arguments {
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
-        let LimitArgs { time_limit, state_limit, memory_limit } = self.limits;
+        let LimitArgs { time_limit, state_limit, memory_limit, .. } = self.limits;
         let limits = [
             (StopReason::Time, "time", time_limit),
             (StopReason::States, "state", state_limit),

@@ -46,8 +46,8 @@ pub(crate) struct Announcer {
     compared: Vec<String>,
     /// Those with the user's own bounds. Their failing rows are news, although they fail no check.
     columns: Columns,
-    /// True if the check ends with a short summary.
-    is_brief: bool,
+    /// True if a quick check leaves its violations to the summary.
+    is_patient: bool,
     start: Instant,
     waiting: Mutex<Vec<String>>,
     /// True if only one configuration runs. Otherwise the violations that the matrix expects would hide the others.
@@ -56,7 +56,7 @@ pub(crate) struct Announcer {
 }
 
 impl Announcer {
-    pub(crate) fn new(jobs: &[Job], reports: &Reports, options: &Options, is_brief: bool, columns: Columns) -> Self {
+    pub(crate) fn new(jobs: &[Job], reports: &Reports, options: &Options, is_patient: bool, columns: Columns) -> Self {
         let compared = jobs.iter().filter(|job| matches!(job.expects, Expects::Anything | Expects::Baseline));
         let (on_exit, start) = (reports.clone(), Instant::now());
         Self {
@@ -69,7 +69,7 @@ impl Announcer {
             is_silent: options.bless || !jobs.iter().any(Job::is_judged),
             compared: compared.map(|job| job.instance.name().to_owned()).collect(),
             columns,
-            is_brief,
+            is_patient,
             start,
             waiting: Mutex::default(),
             is_single: jobs.len() == 1,
@@ -137,7 +137,7 @@ impl Announcer {
             verdict["shortest"] = json!(false);
         }
         self.reports.add_violation(sentence.clone(), verdict);
-        if self.is_brief { self.say_later(brief) } else { self.say(&sentence) }
+        if self.is_patient { self.say_later(brief) } else { self.say(&sentence) }
     }
 
     fn say_later(&self, line: String) {

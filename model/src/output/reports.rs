@@ -1,22 +1,62 @@
 //! The report files of `check` and `hunt`.
 //!
 //! From the start of a run, each file says that the run did not finish, and lists the violations found so far. So a killed
-//! run leaves neither an earlier green report nor less than it knew.
+//! run leaves neither an earlier green report nor less than it knew. The result replaces that once, in [`Reports::publish`].
 
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use fencepost_engine::program;
+use fencepost_fixtures::program::printable;
+use fencepost_run::junit::{self, Status, Suite};
 use fencepost_run::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::error::CliError;
 use crate::render::check::ci;
 use crate::request::limits::CUT_SHORT;
-use crate::terminal::warn;
+use crate::terminal::{print, warn};
 
 /// The flags of the three reports, and an alias of the first.
 const FLAGS: [&str; 4] = ["--report", "--junit", "--markdown", "--json"];
+
+/// One result in the three formats.
+#[derive(Clone)]
+pub(crate) struct Rendered {
+    pub(crate) json: Value,
+    pub(crate) junit: Vec<Suite>,
+    pub(crate) markdown: String,
+}
+
+impl Rendered {
+    /// The reports of a run that has no result. `found` has the violations so far.
+    fn without_result(message: &str, exit_code: u8, found: &[(String, Value)]) -> Self {
+        let verdicts: Vec<_> = found.iter().map(|(_, verdict)| verdict).collect();
+        let version = env!("CARGO_PKG_VERSION");
+        let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
+        Self {
+            json: json!({"verdicts": verdicts, "error": message, "exit_code": exit_code, "version": version}),
+            junit: vec![ci::whole_run(Status::Error, message, &sentences)],
+            markdown: ci::failure(&format!("{message}\n{sentences}")),
+        }
+    }
+
+    /// The same result, after an error has changed the exit code.
+    fn with_error(mut self, error: &CliError) -> Self {
+        let message = error.to_string();
+        self.json["error"] = json!(message);
+        self.json["exit_code"] = json!(error.exit_code());
+        self.junit.push(ci::whole_run(Status::Error, &message, ""));
+        self.markdown = format!("{}\n{}", ci::failure(&message), self.markdown);
+        self
+    }
+
+    fn into_texts(self) -> [String; 3] {
+        let time = self.junit.iter().flat_map(|suite| &suite.cases).map(|case| case.time).sum();
+        [format!("{:#}\n", self.json), junit::render(program(), time, &self.junit), self.markdown]
+    }
+}
 
 /// The paths of the JSON, `JUnit` and Markdown reports.
 #[derive(Clone, Default)]
@@ -66,6 +106,40 @@ impl Reports {
         let _ = self.write_unfinished(&found);
     }
 
+    /// Ends a command: prints its last `text`, and writes the reports of its closed ledger.
+    ///
+    /// `error` is one that came after the result. It, or a failed write, changes the exit code. The reports and the last
+    /// line then say so too.
+    pub(crate) fn publish(
+        &self,
+        text: &str,
+        error: Option<CliError>,
+        render: impl FnOnce() -> Rendered,
+    ) -> Result<(), CliError> {
+        let printed = print(text).map_err(CliError::from);
+        let mut ending = error.map_or(printed, Err);
+        if self.paths.iter().any(Option::is_some) {
+            ending = self.write_result(render(), ending);
+        }
+        if ending.is_err() {
+            // The first error is the one to report.
+            let _ = print("ERROR  The result could not be saved in full.\n");
+        }
+        ending
+    }
+
+    fn write_result(&self, result: Rendered, ending: Result<(), CliError>) -> Result<(), CliError> {
+        if let Err(error) = ending {
+            self.write_texts(&result.with_error(&error).into_texts()).unwrap_or_else(|other| warn(&other.to_string()));
+            return Err(error);
+        }
+        let Err(error) = self.write_texts(&result.clone().into_texts()) else { return Ok(()) };
+        // The files that were written have the wrong exit code now. The one that failed will fail again.
+        let texts = result.with_error(&error).into_texts();
+        let _ = self.write_each(&|index, path| write_interim_report(path, &texts[index]));
+        Err(error)
+    }
+
     /// Renders only the reports that the user has asked for.
     pub(crate) fn write(&self, renderers: [&dyn Fn() -> String; 3]) -> Result<(), CliError> {
         self.write_each(&|index, path| write_report(path, &renderers[index]()))
@@ -78,7 +152,7 @@ impl Reports {
     /// Ends the reports with this error. They keep the violations found so far.
     pub(crate) fn fail(&self, message: &str, exit_code: u8) {
         let found = self.found();
-        if let Err(error) = self.write_texts(&ci::failure(message, exit_code, &found)) {
+        if let Err(error) = self.write_texts(&Rendered::without_result(message, exit_code, &found).into_texts()) {
             warn(&error.to_string());
         }
     }
@@ -91,7 +165,7 @@ impl Reports {
         if self.paths.iter().all(Option::is_none) {
             return Ok(());
         }
-        let texts = ci::failure(UNFINISHED, CUT_SHORT, found);
+        let texts = Rendered::without_result(UNFINISHED, CUT_SHORT, found).into_texts();
         self.write_each(&|index, path| write_interim_report(path, &texts[index]))
     }
 

@@ -288,7 +288,7 @@ impl<'a> Checker<'a> {
             engine: Engine::Auto,
             matrix_of: &|_| Ok(Matrix::default()),
             watcher: &|_| Box::new(Nothing),
-            explains: 0,
+            explains: false,
             start: Instant::now(),
         };
         let outcome = checker.run(plan).map_err(|error| error.to_string())?;

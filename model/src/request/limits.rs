@@ -15,7 +15,6 @@ const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
-#[expect(clippy::struct_field_names, reason = "each field is named after its flag")]
 pub(crate) struct LimitArgs {
     /// Stop after this many seconds
     #[arg(long, value_name = "SECONDS")]
@@ -26,13 +25,16 @@ pub(crate) struct LimitArgs {
     /// Stop when the process uses more memory than this (Linux only)
     #[arg(long, value_name = "MB", default_value_t = MEMORY_MB)]
     pub memory_limit: u64,
+    /// When the command line was read. The time limit covers everything from then on.
+    #[arg(skip = Some(Instant::now()))]
+    pub start: Option<Instant>,
 }
 
 impl LimitArgs {
     /// The flags' default values.
-    pub(crate) const DEFAULT: Self = Self { time_limit: None, state_limit: None, memory_limit: MEMORY_MB };
+    pub(crate) const DEFAULT: Self = Self { time_limit: None, state_limit: None, memory_limit: MEMORY_MB, start: None };
 
-    /// Builds the limits. The time limit starts now, and Ctrl-C also stops the searches.
+    /// Builds the limits. Ctrl-C also stops the searches.
     pub(crate) fn limits(&self) -> Limits {
         Limits { interrupted: interruption_flag(), ..self.without_signals() }
     }
@@ -44,7 +46,7 @@ impl LimitArgs {
         }
         Limits {
             interrupted: std::sync::Arc::default(),
-            deadline: self.time_limit.and_then(|seconds| Instant::now().checked_add(Duration::from_secs(seconds))),
+            deadline: self.time_limit.and_then(|seconds| self.start?.checked_add(Duration::from_secs(seconds))),
             states: self.state_limit,
             memory_bytes: Some(self.memory_limit.saturating_mul(1_000_000)),
         }

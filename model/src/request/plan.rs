@@ -18,27 +18,22 @@ use crate::route::{Comparison, NamedBug, Proposal, baseline_of, bugs_named};
 const NEEDS_NAME: &str =
     "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
 
-/// What `check` prints.
+/// Why the arguments are resolved.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Printed {
-    /// A question file, so that a bug's name stands for one configuration.
-    File,
-    /// Only a summary without `--verbose`, so that a KIP needs only its rows.
-    Brief,
-    /// More than that, with the tables of bugs and baselines.
-    Tables,
-    /// Only verdicts, so that no column is searched for a table alone.
-    Verdicts,
+enum Purpose {
+    Check,
+    /// `--print-config`, for which a bug's name stands for one configuration.
+    QuestionFile,
 }
 
-/// The arguments of `check` that select what it runs.
+/// The question that `check` is asked. It has no output flag, so every format prints a part of the same result.
 pub(crate) struct Request<'a> {
     pub(crate) arguments: &'a [String],
     pub(crate) overrides: &'a Overrides,
     pub(crate) walks: Option<Walks>,
     pub(crate) all: bool,
+    /// True if a KIP's check includes its other designs, and the properties that its table has no row for.
     pub(crate) alternatives: bool,
-    pub(crate) printed: Printed,
     pub(crate) registry: &'a Registry,
 }
 
@@ -55,28 +50,23 @@ struct Sorted {
 
 impl Request<'_> {
     pub(crate) fn plan(&self) -> Result<Plan, CliError> {
-        let (registry, mut sorted) = (self.registry, Sorted::default());
-        self.arguments.iter().try_for_each(|argument| self.sort(argument, &mut sorted))?;
-        let Sorted { globs, names, comparisons, mut assumptions } = sorted;
-        let names: Vec<_> = names.iter().map(String::as_str).collect();
-        let own = self.overrides.checks(&names, self.walks, registry).map_err(|error| match error {
-            CliError::Unknown(unknown) => CheckError::from(unknown).into(),
-            other => other,
-        })?;
-        let is_empty = own.is_empty() && globs.is_empty();
-        let mut plan = Plan { is_brief: is_empty && self.printed == Printed::Brief, ..Plan::default() };
-        if is_empty && comparisons.is_empty() && self.changes_question() {
+        let Sorted { globs, names, comparisons, mut assumptions } = self.sorted(Purpose::Check)?;
+        let registry = self.registry;
+        let questions = self.questions(&names)?;
+        let names_nothing = questions.is_empty() && globs.is_empty() && comparisons.is_empty();
+        if names_nothing && self.changes_question() {
             return Err(CliError::Usage(NEEDS_NAME));
-        } else if !globs.is_empty() || is_empty && comparisons.is_empty() {
+        }
+        let mut plan = Plan { has_alternatives: self.alternatives, ..Plan::default() };
+        if names_nothing || !globs.is_empty() {
             plan.add_rows(&globs, self.all, registry)?;
         }
-        let has_tables = matches!(self.printed, Printed::Brief | Printed::Tables);
-        for check in own {
-            let baseline = baseline(&check, registry).filter(|_| has_tables);
-            plan.add_question(check, baseline);
+        for question in questions {
+            let baseline = baseline(&question, registry);
+            plan.add_question(question, baseline);
         }
         for comparison in comparisons {
-            plan.add_comparison(comparison, has_tables, registry);
+            plan.add_comparison(comparison, registry);
         }
         assumptions.extend(
             plan.jobs.iter().filter(|job| job.is_judged()).filter_map(|job| job.config.as_ref()?.assumptions.clone()),
@@ -85,22 +75,49 @@ impl Request<'_> {
         Ok(Plan { assumptions: assumptions.into_iter().collect(), ..plan })
     }
 
+    /// The one question that `--print-config` prints.
+    pub(crate) fn only_question(&self) -> Result<OwnCheck, CliError> {
+        let mut questions = self.questions(&self.sorted(Purpose::QuestionFile)?.names)?;
+        if questions.len() > 1 {
+            return Err(CliError::Usage("--print-config takes one configuration"));
+        }
+        questions.pop().ok_or(CliError::Usage(NEEDS_NAME))
+    }
+
+    fn sorted(&self, purpose: Purpose) -> Result<Sorted, CliError> {
+        let mut sorted = Sorted::default();
+        for argument in self.arguments {
+            self.sort(argument, purpose, &mut sorted)?;
+        }
+        Ok(sorted)
+    }
+
+    /// The questions of these names, and of the files.
+    fn questions(&self, names: &[String]) -> Result<Vec<OwnCheck>, CliError> {
+        let names: Vec<_> = names.iter().map(String::as_str).collect();
+        self.overrides.checks(&names, self.walks, self.registry).map_err(|error| match error {
+            CliError::Unknown(unknown) => CheckError::from(unknown).into(),
+            other => other,
+        })
+    }
+
     fn changes_question(&self) -> bool {
-        self.overrides.change_keys() || self.walks.is_some() || self.printed == Printed::File
+        self.overrides.change_keys() || self.walks.is_some()
     }
 
     /// The name of a KIP or a past bug is a comparison. A finding, and a limit with a rule, is a question.
-    fn sort(&self, argument: &str, sorted: &mut Sorted) -> Result<(), CliError> {
+    fn sort(&self, argument: &str, purpose: Purpose, sorted: &mut Sorted) -> Result<(), CliError> {
         let (registry, name) = (self.registry, argument.split(':').next().unwrap_or_default());
         let finding = registry.finding(name).map(|finding| vec![Known::Finding(finding)]);
         let is_finding = finding.is_some();
         let mut bugs = modelled(name, finding.unwrap_or_else(|| bugs_named(name, registry)), registry)?;
         if bugs.is_empty() {
-            return self
-                .sort_glob(Proposal::named(argument).map_or(argument, |(_, design)| &design.configuration), sorted);
+            let glob = Proposal::named(argument).map_or(argument, |(_, design)| &design.configuration);
+            return self.sort_glob(glob, purpose, sorted);
         }
         let changes = self.overrides.applied_to(Question::parse(argument)?, self.walks);
-        let (is_past, is_file) = (bugs[0].past().is_some(), self.printed == Printed::File);
+        let is_past = bugs[0].past().is_some();
+        let is_file = purpose == Purpose::QuestionFile;
         if is_file || !is_past && name != argument {
             mention_others(name, bugs.drain(1..).map(|bug| bug.known), "check");
         }
@@ -114,7 +131,7 @@ impl Request<'_> {
             let is_question = is_file || !is_past && !changes.rules.is_empty();
             let own = if is_finding || is_past { argument.to_owned() } else { argument.replacen(name, &bug.name(), 1) };
             if bug.finding().is_some() {
-                self.sort_glob(&own, sorted)?;
+                self.sort_glob(&own, purpose, sorted)?;
             } else if is_question {
                 sorted.names.push(own);
             }
@@ -129,7 +146,7 @@ impl Request<'_> {
     }
 
     /// A glob selects rows of the matrix. A full name is the user's own configuration, unless it has an unchanged row.
-    fn sort_glob(&self, given: &str, sorted: &mut Sorted) -> Result<(), CliError> {
+    fn sort_glob(&self, given: &str, purpose: Purpose, sorted: &mut Sorted) -> Result<(), CliError> {
         let (registry, argument) = (self.registry, self.registry.unaliased(given));
         let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
         if self.overrides.change_keys()
@@ -155,12 +172,14 @@ impl Request<'_> {
             registry.select(std::slice::from_ref(&argument)).map_err(CheckError::from)?;
             let is_row = registry.instances().any(|instance| instance.name() == argument);
             // A flag that changes nothing leaves a configuration its expected verdicts.
-            let is_idle =
-                || is_row && self.printed != Printed::File && !self.overrides.change(&argument, self.walks, registry);
-            match (!self.changes_question() || is_idle(), is_row) {
-                (true, _) => sorted.globs.push(argument),
-                (false, true) => sorted.names.push(argument),
-                (false, false) => return Err(CliError::Usage(NEEDS_NAME)),
+            let is_unchanged =
+                !self.changes_question() || is_row && !self.overrides.change(&argument, self.walks, registry);
+            if purpose == Purpose::Check && is_unchanged {
+                sorted.globs.push(argument);
+            } else if is_row {
+                sorted.names.push(argument);
+            } else {
+                return Err(CliError::Usage(NEEDS_NAME));
             }
         }
         Ok(())

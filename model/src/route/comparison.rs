@@ -47,12 +47,10 @@ pub(crate) struct Comparison {
     /// Each bug with the tables of which one must show it in its first column. A KIP need not print such a table.
     pub(crate) bugs: Vec<(NamedBug, Vec<Table>)>,
     pub(crate) tables: Vec<Table>,
-    /// Each list has a base, and then that base with each alternative's rules.
+    /// Each list has a base, and then that base with each alternative's rules. Empty unless the user has asked for them.
     pub(crate) alternatives: Vec<Vec<ResolvedConfig>>,
     /// Empty unless the user has asked for them.
     pub(crate) rejected: Vec<Rejected>,
-    /// The designs that only the reports have, because a release had them.
-    pub(crate) reported: Vec<ResolvedConfig>,
 }
 
 /// A design that a KIP did not take, in the bounds that show its flaw.
@@ -105,7 +103,7 @@ impl Comparison {
     pub(crate) fn of_kip(
         name: &str,
         changes: &Question,
-        with_rejected: bool,
+        with_alternatives: bool,
         registry: &Registry,
     ) -> Result<Option<Self>, QuestionError> {
         let Some((name, kip)) = designs().kips.get_key_value(&normalized(name).to_uppercase()) else { return Ok(None) };
@@ -129,13 +127,13 @@ impl Comparison {
             }
             all.bugs.push((bug, tables));
         }
-        for name in kip.rejected.iter().filter(|_| with_rejected) {
+        for name in kip.rejected.iter().filter(|_| with_alternatives) {
             let proposal = &designs().proposals[name];
             let (question, changes) = asked.changed(&proposal.configuration)?;
             all.rejected.push(Rejected { name, config: registry.configure(&question)?, proposal, changes });
         }
         // The other designs have bounds of their own, so they do not answer a question about the user's.
-        if all.tables.iter().any(|table| table.changes.is_some()) {
+        if !with_alternatives || all.tables.iter().any(|table| table.changes.is_some()) {
             return Ok(Some(all));
         }
         let with_rules = |base: &str, rules: &str| {
@@ -145,11 +143,6 @@ impl Comparison {
         for (base, alternatives) in &kip.alternatives {
             let rules = [""].into_iter().chain(alternatives.iter().map(String::as_str));
             all.alternatives.push(rules.map(|rules| with_rules(base, rules)).collect::<Result<_, _>>()?);
-        }
-        for (scenario, variants) in &kip.reported {
-            for variant in variants {
-                all.reported.push(with_rules(&scenario.replace('/', &format!("/{variant}/")), "")?);
-            }
         }
         Ok(Some(all))
     }

@@ -37,8 +37,6 @@ pub(crate) struct Kip {
     /// The names of the proposals that it did not take.
     #[serde(default)]
     pub(crate) rejected: Vec<String>,
-    /// For each `PROTOCOL/BOUNDS`, the variants that the reports must have, because a release had them.
-    pub(super) reported: IndexMap<String, Vec<String>>,
 }
 
 #[derive(Debug, Deserialize)]

@@ -171,9 +171,9 @@ fn a_bugs_name_is_a_configuration_and_a_cause() {
 
 #[test]
 fn two_questions_never_share_a_junit_test() {
-    let (folder, name) = (Folder::new(), "consumer/fixed/lost-suffix");
+    let (folder, name) = (Folder::new(), "consumer/strict/lost-suffix");
     fs::write(folder.0.path().join("q.yaml"), format!("configuration: {name}")).expect("a file");
-    expect(&folder, &format!("check {name} consumer/strict/lost-suffix --config q.yaml --junit j"), 0, &[]);
+    expect(&folder, &format!("check {name} consumer/fixed/lost-suffix --config q.yaml --junit j"), 0, &[]);
     for (name, class) in [(name, "consumer"), (name, "consumer #2"), ("q.yaml", "consumer")] {
         let test = format!("name=\"{name}\" classname=\"{class}\"");
         assert_eq!(read(&folder, "j").matches(&test).count(), 1, "{test}");

@@ -15,6 +15,7 @@ mod comparison;
 mod controller;
 mod counterexamples;
 mod designs;
+mod doors;
 mod early;
 mod effects;
 mod everyday;

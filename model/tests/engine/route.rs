@@ -39,7 +39,7 @@ fn every_command_accepts_a_kip_and_an_alias() {
     expect(&folder, "check KIP-101 --rule truncation=kip101", 0, &["with the change"]);
     expect(
         &folder,
-        "check --list KIP-279 KIP-320 KIP-534 KIP-1251",
+        "check --list --alternatives KIP-279 KIP-320 KIP-534 KIP-1251",
         0,
         &["first-try", "record-header", "revocation-epoch"],
     );
@@ -204,15 +204,13 @@ fn the_alternatives_show_what_each_costs_or_gains() {
 }
 
 #[test]
-fn a_kip_keeps_its_released_rows_and_compares_equal_bounds() {
+fn a_kips_alternatives_compare_equal_bounds() {
     let folder = Folder::new();
     let check = "check KIP-101 KIP-279 KIP-320 KIP-534 KIP-1251 --time-limit 0";
     let text = expect(&folder, &format!("{check} --alternatives --verbose"), 4, &["rejected design", "rule detection"]);
     assert!(!text.contains("  bound ") && !text.contains("rule late_fetch"), "{text}");
-    expect(&folder, "check KIP-279 --time-limit 0 --json r.json", 4, &["did not confirm that KIP-279"]);
-    for row in ["kip-101/fast-fail-over", "kip-320/fast-fail-over", "future-replica-marked/disk-away"] {
-        assert!(read(&folder, "r.json").contains(&format!("\"replication/{row}\"")), "{row}");
-    }
+    expect(&folder, "check KIP-279 --alternatives --time-limit 0 --json r.json", 4, &["did not confirm that KIP-279"]);
+    assert!(read(&folder, "r.json").contains("\"replication/future-replica-marked/disk-away\""));
 }
 
 #[test]

@@ -2,10 +2,8 @@
 
 use std::time::Duration;
 
-use fencepost_engine::program;
-use fencepost_fixtures::program::{escape_markdown, printable};
-use fencepost_run::junit::{self, Case, Status, Suite};
-use serde_json::{Value, json};
+use fencepost_fixtures::program::escape_markdown;
+use fencepost_run::junit::{Case, Status, Suite};
 
 use super::answer::{Answer, Caveat};
 use super::details;
@@ -17,7 +15,7 @@ use super::table::notices;
 const LONGEST_HARM: usize = 120;
 
 /// One suite per protocol and one test per question.
-pub(crate) fn junit(summary: &Summary<'_>) -> String {
+pub(crate) fn junit(summary: &Summary<'_>) -> Vec<Suite> {
     let Summary { outcome, answers, .. } = summary;
     let assumptions = outcome.plan.assumptions.iter().map(|text| ("assumptions".to_owned(), text.clone()));
     let mut suites = Vec::new();
@@ -32,7 +30,7 @@ pub(crate) fn junit(summary: &Summary<'_>) -> String {
     if looks_green || report.cut || !report.stale.is_empty() || !report.dead.is_empty() {
         suites.push(whole_run(Status::Failed, &result(summary), &notices(report)));
     }
-    junit::render(program(), Duration::from_secs_f64(report.seconds), &suites)
+    suites
 }
 
 fn case(summary: &Summary<'_>, answer: &Answer<'_>) -> Case {
@@ -51,7 +49,7 @@ fn case(summary: &Summary<'_>, answer: &Answer<'_>) -> Case {
     Case { status, ..case }.because(failure, summary.question(answer, false))
 }
 
-fn whole_run(status: Status, message: &str, details: &str) -> Suite {
+pub(crate) fn whole_run(status: Status, message: &str, details: &str) -> Suite {
     Suite::new("check", vec![Case::new("the run as a whole", status).because(message, details)])
 }
 
@@ -116,17 +114,9 @@ fn caveats(answer: &Answer<'_>) -> String {
         .collect()
 }
 
-/// The reports of a run that has not ended, or has ended with an error. They replace those of an earlier run, which may be
-/// green. `found` has the violations so far, each as a sentence and as an entry of `verdicts`.
-pub(crate) fn failure(message: &str, exit_code: u8, found: &[(String, Value)]) -> [String; 3] {
-    let verdicts: Vec<_> = found.iter().map(|(_, verdict)| verdict).collect();
-    let json =
-        json!({"verdicts": verdicts, "error": message, "exit_code": exit_code, "version": env!("CARGO_PKG_VERSION")});
-    let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
-    let junit = junit::render(program(), Duration::ZERO, &[whole_run(Status::Error, message, &sentences)]);
-    let markdown =
-        page("Model check: FAILED, did not finish", "", [code_block(&format!("{message}\n{sentences}"))], "");
-    [format!("{json:#}\n"), junit, markdown]
+/// The Markdown of a run that has not ended, or has ended with an error.
+pub(crate) fn failure(text: &str) -> String {
+    page("Model check: FAILED, did not finish", "", [code_block(text)], "")
 }
 
 fn result(Summary { outcome, answers, .. }: &Summary<'_>) -> String {

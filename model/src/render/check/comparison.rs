@@ -115,7 +115,7 @@ pub(super) fn against(baseline: &Run, run: &Run) -> String {
 pub(super) fn left_open(runs: &[&Run]) -> Vec<String> {
     let mut notes = Vec::new();
     for run in runs {
-        let left = run.unviolated.iter().flat_map(|rest| &rest.unchecked);
+        let left = run.unviolated.iter().flat_map(|rest| &rest.unchecked).filter(|one| !one.is_beyond_rows());
         notes.extend(left.map(|one| paragraph(&format!("Some properties were not checked {}.", one.when))));
         notes.extend(run.judged.warnings.chunks(1).map(scope::warnings));
     }

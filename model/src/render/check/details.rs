@@ -105,6 +105,7 @@ pub(super) fn verdict_line(run: &Run) -> String {
     let searched = match (summary.found, summary.simulated) {
         _ if run.story_limit().is_some() => format!("the {states} states before the limit"),
         (Answer::Cut(_), _) => format!("the first {states} states"),
+        _ if run.ended_at_rows => format!("{states} states, until every row of the table had failed"),
         (_, Some(walks)) => format!("{} random walks through {states} states", grouped(walks.number)),
         (_, None) if matches!(run.decider, Decider::Symbolic { .. }) => {
             format!("all {states} states (symbolic search)")

@@ -25,7 +25,6 @@ pub(crate) struct Summary<'a> {
     pub(super) outcome: &'a CheckResult,
     pub(super) answers: Vec<Answer<'a>>,
     verbose: bool,
-    alternatives: bool,
     bugs: Vec<Compared<'a>>,
     /// The designs that share their bounds, and so a table.
     tables: Vec<Vec<&'a Run>>,
@@ -36,7 +35,7 @@ pub(crate) struct Summary<'a> {
 }
 
 impl<'a> Summary<'a> {
-    pub(crate) fn new(outcome: &'a CheckResult, verbose: bool, alternatives: bool) -> Self {
+    pub(crate) fn new(outcome: &'a CheckResult, verbose: bool) -> Self {
         let (runs, comparisons) = (outcome.runs(), &outcome.plan.comparisons);
         let has_room = runs.len() <= FEW && outcome.report.stale.is_empty();
         let (mut tables, mut many, mut alone) = (IndexMap::<_, Vec<_>>::new(), Vec::new(), Vec::new());
@@ -56,16 +55,7 @@ impl<'a> Summary<'a> {
         let (tables, single): (Vec<_>, Vec<_>) = tables.into_values().partition(|runs| runs.len() > 1);
         alone.extend(single.concat());
         let bugs = comparisons.iter().map(|one| Compared::new(one, outcome)).collect();
-        Self {
-            outcome,
-            answers: runs.iter().map(Answer::of).collect(),
-            verbose,
-            alternatives,
-            bugs,
-            tables,
-            many,
-            alone,
-        }
+        Self { outcome, answers: runs.iter().map(Answer::of).collect(), verbose, bugs, tables, many, alone }
     }
 
     /// False if the run is only a table's column, or one of many.
@@ -93,7 +83,7 @@ impl<'a> Summary<'a> {
         let answers =
             shown.into_iter().flat_map(|answer| ["\n".to_owned(), self.question(answer, true)]).chain(open).collect();
         let notes = scope::assumptions(&plan.assumptions) + &notices(report) + "\n" + &places(&report.places);
-        [table(self.outcome), answers, notes, untested(self.outcome), totals(self.outcome)].concat()
+        [table(self.outcome), answers, notes, untested(self.outcome), totals(self.outcome), self.last_line()].concat()
     }
 
     /// What is wrong with the runs that have no answer of their own, and with the matrix.
@@ -114,7 +104,7 @@ impl<'a> Summary<'a> {
     }
 
     pub(super) fn comparisons(&self) -> String {
-        let bugs = self.bugs.iter().map(|one| one.text(self.verbose, self.alternatives));
+        let bugs = self.bugs.iter().map(|one| one.text(self.verbose, self.outcome.plan.has_alternatives));
         bugs.chain(self.tables.iter().map(|runs| comparison::table(runs))).collect()
     }
 
@@ -133,8 +123,15 @@ impl<'a> Summary<'a> {
         }
     }
 
-    /// One line of totals, after what tested nothing.
+    /// What tested nothing, and then the totals.
     fn result(&self) -> String {
+        let has_details = self.verbose || self.outcome.report.expected_collisions >= NOTABLE_COLLISIONS;
+        let details = if has_details { totals(self.outcome) } else { String::new() };
+        [untested(self.outcome), details, self.last_line()].concat()
+    }
+
+    /// The line that ends every format on standard output. Its first word stands for the exit code.
+    fn last_line(&self) -> String {
         let (report, code) = (&self.outcome.report, self.outcome.conclusion().exit_code());
         let cost = format!("{} states in {:.1} s", short(report.unique), report.seconds);
         let wrong = self.answers.iter().filter(|one| !one.run.passes()).count();
@@ -154,8 +151,7 @@ impl<'a> Summary<'a> {
             (3, _) => format!("ERROR  The matrix is stale: {cost}."),
             _ => format!("ERROR  CUT SHORT: any violation is real, and the rest is undecided: {cost}."),
         };
-        let details = (self.verbose || report.expected_collisions >= NOTABLE_COLLISIONS).then(|| totals(self.outcome));
-        format!("{}{}{line}\n", untested(self.outcome), details.unwrap_or_default())
+        line + "\n"
     }
 
     fn next(&self) -> String {
@@ -177,9 +173,8 @@ impl<'a> Summary<'a> {
                 && (bug.past().is_some() || bug.finding().is_some())
                 && why_untraced(name).is_none();
             steps.extend(match one.kip {
-                Some(kip) => {
-                    (!self.alternatives && !kip.rejected.is_empty()).then(|| format!("check {name} --alternatives"))
-                }
+                Some(kip) => (!outcome.plan.has_alternatives && !kip.rejected.is_empty())
+                    .then(|| format!("check {name} --alternatives")),
                 None => (has_test && outcome.confirmed.iter().any(|(own, _)| own == name))
                     .then(|| format!("export {name} --directory traces")),
             });

@@ -1,0 +1,127 @@
+//! The law: the exit code, the JSON, the `JUnit` file and the last line agree. They do not depend on output flags, the
+//! folder's name, links, line ends or the number of threads. `conformance/tests` has the same table for the replayer.
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+const PASSES: &str = "configuration: fencing/kafka-4.4/rebalance-timer\n";
+const FAILS: &str =
+    "configuration: fencing/4.2\nsteps:\n- commit: a\n- join: b\n- deliver: {from: a, message: commit}\n";
+const HAS_RULE: &str = "configuration: fencing/fixed/two-members-one-target\nrules:\n  commit_check: strict\n";
+
+struct Row {
+    /// The command, in which `DIR` stands for the folder of the input.
+    command: &'static str,
+    /// The question file that decides the result. A command without `DIR` has none.
+    input: &'static str,
+    exit_code: i32,
+}
+
+const TABLE: [Row; 8] = [
+    Row { command: "check DIR", input: PASSES, exit_code: 0 },
+    Row { command: "check DIR", input: FAILS, exit_code: 1 },
+    Row { command: "check DIR", input: HAS_RULE, exit_code: 1 },
+    Row { command: "check DIR", input: "configuration: fencing/4.4/nothing\n", exit_code: 2 },
+    Row { command: "check DIR --state-limit 2", input: PASSES, exit_code: 4 },
+    Row { command: "check fencing/kafka-4.4/rebalance-timer --matrix none", input: "", exit_code: 3 },
+    Row { command: "check KIP-279 --state-limit 20000", input: "", exit_code: 0 },
+    Row { command: "check KIP-1251 --set targets=1", input: "", exit_code: 0 },
+];
+
+/// Each way to hand `input.yaml` to a command: the folder's name, and the script that fills it.
+const FOLDERS: [(&str, &str); 7] = [
+    ("classic", "cp input.yaml DIR"),
+    ("KIP-1251", "cp input.yaml DIR"),
+    ("build/generated/questions", "cp input.yaml DIR"),
+    ("mine", "mkdir common && cp input.yaml common && ln -s ../common DIR/linked && ln -s . DIR/loop"),
+    ("mine", "ln -s ../input.yaml DIR/linked.yml"),
+    ("mine", "cp input.yaml DIR && printf '\\377' >DIR/._input.yaml && echo notes >DIR/README.md"),
+    ("mine", "awk '{printf \"%s\\r\\n\", $0}' input.yaml >DIR/input.yaml"),
+];
+
+const REPORTS: &str = "--json r.json --junit r.xml";
+
+/// Runs the row's command, and requires that its last line agrees with its exit code.
+fn run(row: &Row, (name, fill): (&str, &str), flags: &str) -> Folder {
+    let folder = Folder::new();
+    if row.command.contains("DIR") {
+        fs::write(folder.0.path().join("input.yaml"), row.input).expect("written");
+        let script = format!("mkdir -p DIR && {fill}").replace("DIR", name);
+        let status = std::process::Command::new("sh").args(["-c", &script]).current_dir(folder.0.path()).status();
+        assert!(status.expect("a shell").success(), "{script}");
+    }
+    let command = format!("{} {flags} >printed", row.command.replace("DIR", name));
+    expect(&folder, &command, row.exit_code, &[]);
+    let printed = read(&folder, "printed");
+    let word = match row.exit_code {
+        0 => "PASS",
+        1 => "FAIL",
+        _ => "ERROR",
+    };
+    // An error before any result goes only to standard error.
+    let agrees = printed.lines().last().map_or(row.exit_code == 2, |line| line.starts_with(word));
+    assert!(agrees, "{command}\n{printed}");
+    folder
+}
+
+/// Requires that the reports agree with the exit code, and returns the verdicts.
+fn verdicts(row: &Row, folder: &Folder) -> Vec<[Value; 4]> {
+    let report = folder.report();
+    assert_eq!(report["exit_code"], row.exit_code, "{}", row.command);
+    let junit = read(folder, "r.xml");
+    assert_eq!(junit.contains("<failure ") || junit.contains("<error "), row.exit_code != 0, "{junit}");
+    let verdicts = report["verdicts"].as_array().expect("a list").iter();
+    verdicts.map(|one| ["configuration", "property", "found", "as_expected"].map(|key| one[key].clone())).collect()
+}
+
+#[test]
+fn every_door_gives_the_same_result_in_every_report() {
+    let plain = ("mine", "cp input.yaml DIR");
+    for row in &TABLE {
+        run(row, plain, "--threads 1");
+        let expected = verdicts(row, &run(row, plain, &format!("--threads 1 {REPORTS}")));
+        let mut flags = vec!["--threads 2", "--threads 1 --verbose --markdown r.md"];
+        if row.command.starts_with("check") {
+            flags.push("--threads 1 --format table");
+        }
+        for flags in flags {
+            let folder = run(row, plain, &format!("{flags} {REPORTS}"));
+            assert_eq!(verdicts(row, &folder), expected, "{} {flags}", row.command);
+        }
+        for door in FOLDERS.into_iter().filter(|_| row.command.contains("DIR")) {
+            let folder = run(row, door, &format!("--threads 1 {REPORTS}"));
+            assert_eq!(verdicts(row, &folder), expected, "{} in {door:?}", row.command);
+        }
+    }
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_failed_write_turns_the_other_reports_and_the_last_line_red() {
+    let row = Row { command: "check DIR", input: PASSES, exit_code: 2 };
+    let folder = run(&row, ("mine", "cp input.yaml DIR"), &format!("{REPORTS} --markdown /dev/full"));
+    assert_eq!(verdicts(&row, &folder).len(), 1, "the reports keep the result");
+    expect(&folder, &format!("check mine {REPORTS} >/dev/full"), 2, &["standard output"]);
+    assert_eq!(verdicts(&row, &folder).len(), 1);
+}
+
+#[test]
+fn a_kips_report_says_which_properties_its_table_left_out() {
+    let folder = Folder::new();
+    for (flag, is_left_out) in [("", true), ("--alternatives", false)] {
+        expect(&folder, &format!("check KIP-1251 --set targets=1 {flag} --json r.json"), 0, &[]);
+        assert_eq!(read(&folder, "r.json").contains("without --alternatives"), is_left_out, "{flag}");
+    }
+}
+
+#[test]
+fn a_conflict_marker_is_named() {
+    let folder = Folder::new();
+    fs::write(folder.0.path().join("q.yaml"), format!("<<<<<<< HEAD\n{PASSES}=======\n{HAS_RULE}>>>>>>> theirs\n"))
+        .unwrap();
+    expect(&folder, "check q.yaml", 2, &["line 1 has a conflict marker"]);
+}
