@@ -2,6 +2,8 @@
 
   .ci/run                 the gates of every commit; the first failure stops the run
   .ci/run lint release    these gates, suites, entries or items; all of them run
+  .ci/run --changed       the long checks that your edit concerns; with --list, only their names
+  .ci/run --bless         records the quick results (recorded.yaml); with names or --changed, also slow ones
   .ci/run --tag           the release pass (release.yaml), except the items that this code has already passed
   .ci/run --status        how far that pass is; with names, the result of each item
 
@@ -18,10 +20,12 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 
+import changes
 import release
-from items import Check, read_items, read_stages
+from items import Check, read_items, read_recorded, read_stages
 from release import Marks
 from shell import Shell
 
@@ -117,6 +121,21 @@ def run_named(checks: list[Check], jobs: int) -> int:
     return run.verdict()
 
 
+def run_bless(checks: list[Check]) -> int:
+    """Records the results in order, and stops at the first failure."""
+    if os.environ.get("FENCEPOST_BIN"):
+        sys.exit("--bless builds the programs between its steps, so it cannot use FENCEPOST_BIN.")
+    # The parts of an entry can share one script.
+    scripts: dict[str, Check] = {}
+    for check in checks:
+        scripts.setdefault(check.bless, check)
+    with running(is_strict=True) as run:
+        for script, check in scripts.items():
+            run.shell.forget_preparations()
+            run.lane("bless", [replace(check, run=f"export FENCEPOST_BLESS=1 INSTA_UPDATE=always\n{script}")])
+    return run.verdict()
+
+
 def run_pass(items: list[Check], jobs: int) -> int:
     if obstacles := release.obstacles():
         sys.exit(f"The release pass tests only the commit that gets the tag, but {', and '.join(obstacles)}.")
@@ -137,7 +156,7 @@ def listing(checks: list[Check], in_pass: set[str]) -> str:
     rows = []
     entries: dict[str, list[Check]] = {}
     for check in checks:
-        entries.setdefault("/".join(check.name.split("/")[:2]), []).append(check)
+        entries.setdefault(check.entry, []).append(check)
     for name, own in entries.items():
         count = sum(item.name in in_pass for item in own)
         when = f"{count} of {len(own)} per release" if count else f"{len(own)} weekly"
@@ -145,15 +164,49 @@ def listing(checks: list[Check], in_pass: set[str]) -> str:
     return "\n".join(rows)
 
 
+def short_names(chosen: list[Check], items: list[Check]) -> list[str]:
+    """Names an entry instead of its items, if all of them are chosen."""
+    names = {item.name for item in chosen}
+    partly_chosen = {item.entry for item in items if item.name not in names}
+    return list(dict.fromkeys(item.name if item.entry in partly_chosen else item.entry for item in chosen))
+
+
+def bless(chosen: list[Check], concerned: list[Check], items: list[Check]) -> int:
+    """Records the chosen results, and names the other slow ones that the edit concerns."""
+    code = run_bless([check for check in chosen if check.bless])
+    if left := [item for item in concerned if item.bless and item not in chosen]:
+        print("Your edit also concerns these slow results. Check them with `.ci/run NAME`, or record them with --bless.")
+        print(*short_names(left, items), sep="\n")
+    return code
+
+
 def arguments() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(".ci/run", None, __doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help="`*` matches any text")
     parser.add_argument("--jobs", type=int, help="items that run at once (default: 2 with --tag, otherwise 1)")
+    parser.add_argument("--changed", action="store_true", help="choose the long checks that read an edited file")
+    parser.add_argument(
+        "--since", metavar="COMMIT", help="where the edit starts (default: the upstream branch, or else main)"
+    )
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--status", action="store_true", help="count the items that this code has passed")
     mode.add_argument("--tag", action="store_true", help="run the release pass, or only its named items")
     mode.add_argument("--list", action="store_true", help="print what each gate and entry guards")
+    mode.add_argument("--bless", action="store_true", help="record the stored results again; review the diff")
     return parser
+
+
+def run_changed(options: argparse.Namespace, items: list[Check], jobs: int) -> int:
+    """Lists, runs or records the items that the edit concerns."""
+    base = options.since or changes.default_base()
+    concerned = changes.concerned(items, changes.changed_files(base))
+    if options.bless:
+        return bless(read_recorded() + (concerned if options.changed else []), concerned, items)
+    if not concerned:
+        print(f"No long check reads a file that has changed since {base}.", file=sys.stderr)
+        return 0
+    print(*short_names(concerned, items), sep="\n", flush=True)
+    return 0 if options.list else run_named(concerned, jobs)
 
 
 def main() -> int:
@@ -167,10 +220,22 @@ def main() -> int:
     stages, items = read_stages(), read_items()
     gates = [gate for stage in stages for lane in stage.values() for gate in lane]
     is_resumable = options.status or options.tag
+    if options.changed and (names or is_resumable):
+        parser.error("--changed chooses the checks, so it takes no names, --tag or --status")
+    if options.since and not (options.changed or options.bless):
+        parser.error("--since needs --changed or --bless")
     known = items if is_resumable else gates + items
+    if options.bless:
+        known = read_recorded() + [item for item in items if item.bless]
     if unknown := [name for name in names if not any(check.is_named(name) for check in known)]:
+        if options.bless:
+            parser.error(f"{', '.join(unknown)} has no recorded results; see .ci/recorded.yaml and .ci/suites.yaml")
         parser.error(f"unknown name {', '.join(unknown)}; see .ci/run --list")
     chosen = {check.name: check for name in names for check in known if check.is_named(name)}
+    if options.bless and names:
+        return bless(list(chosen.values()), [], items)
+    if options.changed or options.bless:
+        return run_changed(options, items, jobs)
     if options.list:
         print(listing(list(chosen.values()) or known, {item.name for item in release.items_of_pass(items)}))
         return 0

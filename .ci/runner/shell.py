@@ -70,6 +70,11 @@ class Shell:
         # Only a preparation may skip a check.
         return outcome._replace(result="failed") if is_idle or outcome.result == "skipped" else outcome
 
+    def forget_preparations(self) -> None:
+        """The next check then builds the programs again."""
+        with self.preparing:
+            self.prepared.clear()
+
     def script(self, name: str, text: str, variables: dict[str, str], nice: int = 0) -> Outcome:
         log, start = LOGS / f"{name}.log", time.monotonic()
         log.parent.mkdir(parents=True, exist_ok=True)

@@ -23,14 +23,21 @@ GATES = """
 # An item also runs its script in the ignored folder `steer`, so that a test can steer it without editing the code.
 SUITES = """
 small:
-  file: {guards: x, each: [a, b, c], run: 'source {}.txt; [ ! -e steer/{} ] || source steer/{}'}
-  guide: {guards: x, pages: [guide*.md], run: 'true'}
+  file:
+    guards: x
+    inputs: [OWN_TEXT]
+    each: [a, b, c]
+    run: 'source {}.txt; [ ! -e steer/{} ] || source steer/{}'
+    bless: 'echo {} >>steer/blessed'
+  guide: {guards: x, inputs: [], pages: [guide*.md], run: 'true'}
 seeds:
-  dice: {guards: x, run: 'echo $SEED "$@" >>steer/dice'}
+  dice: {guards: x, inputs: [dice], run: 'echo $SEED "$@" >>steer/dice'}
 other:
-  rare: {guards: x, run: 'true'}
-  tool: {guards: x, needs: [nothing], run: 'true'}
+  rare: {guards: x, inputs: [], run: 'true scripts/rare.sh'}
+  tool: {guards: x, inputs: [], needs: [nothing], run: 'true'}
 """
+INPUTS = "{OWN_TEXT: ['{}.txt', SHARED], SHARED: ['**/shared.*']}"
+RECORDED = "{one: 'test ! -e broken; echo one $FENCEPOST_BLESS >>steer/blessed', two: 'echo two >>steer/blessed'}"
 RELEASE = """
 small/guide:
 small/file/b:
@@ -57,8 +64,10 @@ class Scratch(unittest.TestCase):
         shutil.copytree(ROOT / ".ci/runner", self.root / ".ci/runner")
         shutil.copy(ROOT / ".ci/run", self.root / ".ci")
         (self.root / "steer").mkdir()
-        self.git("init", "-q")
+        self.git("init", "-q", "--initial-branch=main")
         tools = (ROOT / ".ci/tools.sh").read_text() + "need_nothing() { test -e steer/tool || lacks 'a tool'; }\n"
+        tools += "need_programs() { echo build >>steer/blessed; }\n"
+        self.write({".ci/inputs.yaml": INPUTS, ".ci/recorded.yaml": RECORDED, "scripts/rare.sh": ""})
         self.write({".ci/gates.yaml": GATES, ".ci/suites.yaml": SUITES, ".ci/release.yaml": RELEASE})
         self.write({".ci/tools.sh": tools, ".ci/released/corrected.txt": "", "guide.md": "", "page.md": ""})
         self.write({f"{name}.txt": "true" for name in "abc"})
@@ -123,6 +132,60 @@ class GatesAndNamesTest(Scratch):
         self.expect(TAG, 1, "small/fil is not in")
         self.commit({".ci/release.yaml": "small/file: --count 3"})
         self.expect(TAG, 1, 'has no "$@"')
+
+
+class EditTest(Scratch):
+    def named(self, *arguments):
+        done = run(self.root, "--changed", "--list", *arguments)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout.split()
+
+    def blessed(self):
+        return (self.root / "steer/blessed").read_text().splitlines()
+
+    def test_an_edit_selects_the_items_that_read_the_file(self):
+        for file, names in [
+            ("b.txt", ["small/file/b"]),
+            ("deep/new folder/shared.né", ["small/file"]),
+            ("dice/deep/six", ["seeds/dice"]),
+            ("dice/notes.md", []),
+            ("dice-and-more", []),
+            ("guide.md", ["small/guide"]),
+            ("scripts/rare.sh", ["other/rare"]),
+        ]:
+            self.write({file: ":"})
+            self.assertEqual(self.named(), names, file)
+            self.commit({})
+
+    def test_an_edit_has_the_commits_of_its_branch_and_both_names_of_a_moved_file(self):
+        self.git("switch", "-qc", "work")
+        self.commit({"a.txt": ":"})
+        self.git("mv", "b.txt", "d.txt")
+        self.assertEqual(self.named(), ["small/file/a", "small/file/b"])
+        self.assertEqual(self.named("--since", "HEAD"), ["small/file/b"])
+        self.assertEqual(self.expect("--changed", 1, "FAILED: small/file/b"), ["a", "b"])
+
+    def test_blessing_builds_before_each_quick_result_and_only_names_the_slow_ones(self):
+        self.write({"c.txt": ":"})
+        self.expect("--bless", 0, "small/file/c")
+        self.assertEqual(self.blessed(), ["build", "one 1", "build", "two"])
+
+    def test_a_slow_result_is_blessed_by_its_name_or_by_the_edit(self):
+        self.write({"c.txt": ":"})
+        self.expect("--bless file/a", 0)
+        self.assertEqual(self.blessed(), ["a"])
+        self.expect("--bless --changed", 0)
+        self.assertEqual(self.blessed()[-2:], ["two", "c"])
+
+    def test_blessing_stops_at_its_first_failure(self):
+        self.write({"broken": ""})
+        self.assertEqual(self.expect("--bless", 1, "FAILED: recorded/one"), ["one"])
+
+    def test_bad_input_is_named(self):
+        self.expect("--bless rare", 2, "rare has no recorded results")
+        self.expect("--changed file", 2, "takes no names")
+        self.expect("--changed --since nowhere", 1, "nowhere")
+        self.expect("--bless", 1, "FENCEPOST_BIN", FENCEPOST_BIN="other")
 
 
 class PassTest(Scratch):
@@ -250,6 +313,17 @@ class RealTest(unittest.TestCase):
     def test_the_pages_of_every_entry_exist(self):
         patterns = [pattern for entry in self.entries.values() for pattern in entry.get("pages", [])]
         self.assertEqual([pattern for pattern in patterns if not any(ROOT.glob(pattern))], [])
+
+    def test_every_declared_input_matches_a_file(self):
+        named = yaml.safe_load((ROOT / ".ci/inputs.yaml").read_text())
+        lists = [*named.values(), *(entry["inputs"] for entry in self.entries.values())]
+        patterns = {pattern.replace("{}", "*") for inputs in lists for pattern in inputs} - named.keys()
+        self.assertEqual([pattern for pattern in patterns if not any(ROOT.glob(pattern))], [])
+
+    def test_the_inputs_name_every_model(self):
+        models = {path.parts[-4] for path in ROOT.glob("model/*/src/harness/mod.rs")} - {"engine"}
+        listed = yaml.safe_load((ROOT / ".ci/inputs.yaml").read_text())["MODELS"]
+        self.assertEqual({model for model in models if f"model/{model}" not in listed}, set())
 
     def test_no_entry_has_a_fixed_seed(self):
         fixed = [name for name, entry in self.entries.items() if re.search(r"(?i)seed[ =]\d", entry["run"])]

@@ -12,6 +12,7 @@ import yaml
 
 SCENARIOS = Path("conformance/evidence/demos")
 FIXES = Path("conformance/evidence/patches")
+FINDINGS = Path("fixtures/bugs/findings")
 HISTORY = Path("fixtures/history.yaml")
 CORRECTED = Path(".ci/released/corrected.txt")
 
@@ -24,6 +25,7 @@ class Value:
     # It replaces `{}` instead of the name.
     argument: str = ""
     needs: list[str] = field(default_factory=list)
+    inputs: list[str] = field(default_factory=list)
 
 
 @functools.cache
@@ -34,7 +36,7 @@ def read(path: str | Path) -> Any:
 
 @functools.cache
 def findings() -> dict[str, dict[str, Any]]:
-    return {path.stem: read(path) for path in sorted(Path("fixtures/bugs/findings").glob("*.json"))}
+    return {path.stem: read(path) for path in sorted(FINDINGS.glob("*.json"))}
 
 
 def scenario_of(demo: str) -> Path:
@@ -51,13 +53,14 @@ def demos(latest: bool) -> Iterator[Value]:
             runs.setdefault((keys["demo"], release), []).append(name)
     for (demo, release), names in runs.items():
         if (release == read(HISTORY)["surveyed"][-1]) == latest:
-            yield Value(f"{demo}/{release}", f"{' '.join(names)} --release {release}", [f"kafka {release}"])
+            inputs = [str(scenario_of(demo)), *(f"{FINDINGS}/{name}.json" for name in names)]
+            yield Value(f"{demo}/{release}", f"{' '.join(names)} --release {release}", [f"kafka {release}"], inputs)
 
 
 def other_scenarios() -> Iterator[Value]:
     surveyed = {scenario_of(value.name.split("/")[0]) for value in demos(latest=True)}
     for file in sorted(set(SCENARIOS.glob("*.java")) - surveyed):
-        yield Value(re.sub(r"\B(?=[A-Z])", "-", file.stem).lower())
+        yield Value(re.sub(r"\B(?=[A-Z])", "-", file.stem).lower(), inputs=[str(file)])
 
 
 def findings_on_classes() -> Iterator[Value]:
