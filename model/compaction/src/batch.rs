@@ -114,8 +114,10 @@ impl Batch {
 
     /// Returns the fields as bytes, for hashing.
     #[must_use]
+    #[deny(unused_variables)]
     pub fn image(&self) -> [u8; 8] {
-        [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late, self.stable_ahead]
+        let Self { base, head, epoch, horizon, records, due, late, stable_ahead } = *self;
+        [base, head, epoch, horizon, records, due, late, stable_ahead]
     }
 
     /// The part of the batch that a client wrote, and its offset.

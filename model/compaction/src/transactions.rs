@@ -55,11 +55,13 @@ pub fn waiting(entries: impl Iterator<Item = Entry>) -> Waiting {
 impl Tracker {
     /// Returns the fields as bytes, for hashing.
     #[must_use]
+    #[deny(unused_variables)]
     pub fn image(&self) -> [u8; 1 + 3 * MAX_PRODUCERS] {
+        let Self { aborted, committed } = *self;
         let mut image = [0; 1 + 3 * MAX_PRODUCERS];
-        image[0] = self.committed;
-        for (slot, ongoing) in image[1..].chunks_mut(3).zip(&self.aborted) {
-            slot.copy_from_slice(&[ongoing.first, ongoing.last, u8::from(ongoing.saw)]);
+        image[0] = committed;
+        for (slot, Ongoing { first, last, saw }) in image[1..].chunks_mut(3).zip(aborted) {
+            slot.copy_from_slice(&[first, last, u8::from(saw)]);
         }
         image
     }

@@ -149,6 +149,7 @@ pub struct Partition {
 }
 
 /// A state has up to three of these, and whole words are much faster to hash than their fields.
+#[deny(unused_variables)]
 impl Hash for Partition {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Self {

@@ -39,6 +39,7 @@ pub struct Batch {
 }
 
 /// Batches are most of a state, and one word is faster to hash than their fields.
+#[deny(unused_variables)]
 impl Hash for Batch {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Self { base, next, epoch, kind, keys } = *self;

@@ -197,13 +197,15 @@ impl Log {
 
     /// Returns the records and both offsets as bytes, for hashing.
     #[must_use]
+    #[deny(unused_variables)]
     pub fn image(&self) -> [u8; MAX_OFFSETS + 2] {
+        let Self { start, end, records } = *self;
         let mut image = [0; MAX_OFFSETS + 2];
-        for (byte, record) in image.iter_mut().zip(&self.records) {
+        for (byte, record) in image.iter_mut().zip(&records) {
             *byte = record.byte();
         }
-        image[MAX_OFFSETS] = self.start.cast_unsigned();
-        image[MAX_OFFSETS + 1] = self.end.cast_unsigned();
+        image[MAX_OFFSETS] = start.cast_unsigned();
+        image[MAX_OFFSETS + 1] = end.cast_unsigned();
         image
     }
 }

@@ -72,10 +72,12 @@ impl<T: PartialEq, const N: usize> PartialEq for List<T, N> {
 
 impl<T: Eq, const N: usize> Eq for List<T, N> {}
 
+#[deny(unused_variables)]
 impl<T: Hash, const N: usize> Hash for List<T, N> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u8(self.length);
-        T::hash_slice(self, hasher);
+        let Self { items, length } = self;
+        hasher.write_u8(*length);
+        T::hash_slice(&items[..usize::from(*length)], hasher);
     }
 }
 

@@ -85,18 +85,21 @@ pub struct State {
     updates: Messages,
 }
 
+#[deny(unused_variables)]
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(self.requests.0);
-        hasher.write_u64(self.updates.0);
-        hasher.write_u32(u32::from_le_bytes(self.offsets));
+        let Self { controller, leader, pending_isr, pending_version, offsets, requests, updates } = *self;
+        let [[a, b], [c, d]] = [controller, leader].map(|Versioned { version, isr }| [version, isr]);
+        hasher.write_u64(requests.0);
+        hasher.write_u64(updates.0);
+        hasher.write_u32(u32::from_le_bytes(offsets));
         hasher.write_u64(u64::from_le_bytes([
-            self.controller.version,
-            self.controller.isr,
-            self.leader.version,
-            self.leader.isr,
-            self.pending_isr,
-            self.pending_version.map_or(0, |version| version + 1),
+            a,
+            b,
+            c,
+            d,
+            pending_isr,
+            pending_version.map_or(0, |version| version + 1),
             0,
             0,
         ]));

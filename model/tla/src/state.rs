@@ -250,14 +250,16 @@ pub struct State {
     pub next_epoch: u8,
 }
 
+#[deny(unused_variables)]
 impl Hash for State {
     #[inline]
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let [first, second, third, fourth] = self.replicas.map(|replica| u64::from(replica.0));
+        let Self { replicas, requests, quorum, quorum_epoch, next_record, next_epoch } = *self;
+        let [first, second, third, fourth] = replicas.map(|replica| u64::from(replica.0));
         hasher.write_u64(first | second << 32);
         hasher.write_u64(third | fourth << 32);
-        let requests = u32::from_le_bytes(self.requests.map(|request| request.0));
-        let rest = u32::from_le_bytes([self.quorum.0, self.quorum_epoch, self.next_record, self.next_epoch]);
+        let requests = u32::from_le_bytes(requests.map(|request| request.0));
+        let rest = u32::from_le_bytes([quorum.0, quorum_epoch, next_record, next_epoch]);
         hasher.write_u64(u64::from(requests) | u64::from(rest) << 32);
     }
 }

@@ -74,6 +74,7 @@ impl Reducible for Controller {
 /// A state and its number of brokers.
 struct WithoutBudgets<'a>(&'a WorldState<Controller>, u8);
 
+#[deny(unused_variables)]
 impl Hash for WithoutBudgets<'_> {
     #[inline]
     fn hash<H: Hasher>(&self, hasher: &mut H) {

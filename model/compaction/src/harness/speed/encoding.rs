@@ -1,6 +1,9 @@
 //! The states of a configuration whose only actor is one replica, as bytes.
 
+#![deny(unused_variables)]
+
 use crate::Compaction;
+use crate::actors::Actors;
 use crate::batch::Batch;
 use crate::bounds::MAX_PRODUCERS;
 use crate::broker::{Broker, Role, World};
@@ -16,6 +19,7 @@ impl Encodable for Compaction {
     #[inline]
     fn encode(state: &WorldState<Self>, bytes: &mut Writer<'_>) {
         assert!(state.network.is_empty() && state.violated == 0, "the replica is the whole state");
+        let Actors { ref broker, other: _, reader: _ } = state.actors;
         let Broker {
             ref log,
             round,
@@ -28,7 +32,7 @@ impl Encodable for Compaction {
             world,
             truth,
             wrong,
-        } = state.actors.broker;
+        } = *broker;
         let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } = world;
         let Truth { dead, ended, aborted, slack } = truth;
         bytes.put([
@@ -129,8 +133,9 @@ const SNAPSHOT_BYTES: usize = 1 + 6 * MAX_PRODUCERS;
 
 impl Snapshot {
     fn image(self) -> [u8; SNAPSHOT_BYTES] {
-        let producers = self.producers.map(Producer::image);
-        std::array::from_fn(|at| at.checked_sub(1).map_or(self.offset, |at| producers.as_flattened()[at]))
+        let Self { offset, producers } = self;
+        let producers = producers.map(Producer::image);
+        std::array::from_fn(|at| at.checked_sub(1).map_or(offset, |at| producers.as_flattened()[at]))
     }
 
     fn from_image([offset, producers @ ..]: [u8; SNAPSHOT_BYTES]) -> Self {

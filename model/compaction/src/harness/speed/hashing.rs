@@ -1,6 +1,9 @@
 //! Hashes that pack many small fields into a few writes, because every generated state is hashed.
 //!
-//! A field that is missing here makes a search by fingerprint merge different states.
+//! A search by fingerprint would merge states that differ only in a field that is not hashed. So each function names all
+//! fields of its type, and a new field does not compile until it is hashed.
+
+#![deny(unused_variables)]
 
 use std::hash::{Hash, Hasher};
 
@@ -8,20 +11,21 @@ use crate::actors::Actors;
 use crate::batch::Batch;
 use crate::broker::{Broker, World};
 use crate::history::Truth;
-use crate::log::Log;
-use crate::reader::Reader;
+use crate::log::{Entry, Log, Segment};
+use crate::reader::{Reader, View};
 use crate::round::Round;
 use crate::snapshots::Snapshot;
 
 impl Hash for Actors {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.broker.hash(hasher);
-        if let Some(other) = &self.other {
+        let Self { broker, other, reader } = self;
+        broker.hash(hasher);
+        if let Some(other) = other {
             other.hash(hasher);
         }
-        let Reader { at, target, view } = self.reader;
-        let [a, b, c] = view;
-        hasher.write_u64(u64::from_le_bytes([at, target, a.offset, a.time, b.offset, b.time, c.offset, c.time]));
+        let Reader { at, target, view } = *reader;
+        let [[a, b], [c, d], [e, f]] = view.map(|View { offset, time }| [offset, time]);
+        hasher.write_u64(u64::from_le_bytes([at, target, a, b, c, d, e, f]));
     }
 }
 
@@ -60,11 +64,11 @@ impl Hash for Log {
         let lengths = [batches.len(), segments.len(), aborted.len(), times.len()].map(|length| length.to_le_bytes()[0]);
         hasher.write_u64(word(lengths) << 32 | word([*start, *end, *high, *checkpoint]));
         Batch::hash_slice(batches, hasher);
-        for segment in segments {
-            hasher.write_u64(word([segment.base, segment.mtime]));
+        for Segment { base, mtime } in segments {
+            hasher.write_u64(word([*base, *mtime]));
         }
-        for entry in aborted {
-            hasher.write_u64(word([entry.last, entry.first, entry.producer]));
+        for Entry { last, first, producer } in aborted {
+            hasher.write_u64(word([*last, *first, *producer]));
         }
         for producer in producers {
             hasher.write_u64(word(producer.image()));

@@ -1,6 +1,9 @@
 //! Hashes that pack many small fields into a few writes, because every generated state is hashed.
 //!
-//! A field that is missing here makes a search by fingerprint merge different states.
+//! A search by fingerprint would merge states that differ only in a field that is not hashed. So each function names all
+//! fields of its type, and a new field does not compile until it is hashed.
+
+#![deny(unused_variables)]
 
 use std::hash::{Hash, Hasher};
 
@@ -18,70 +21,81 @@ use fencepost_engine::parts::partitions::Partitions;
 impl Hash for Actors {
     /// Skips `topics`, which is the same in every state.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.broker.hash(hasher);
-        for consumer in self.consumers.iter().filter(|consumer| consumer.life != Life::Unused) {
+        let Self { broker, consumers, assignor, producer, topics: _ } = self;
+        broker.hash(hasher);
+        for consumer in consumers.iter().filter(|consumer| consumer.life != Life::Unused) {
             consumer.hash(hasher);
         }
-        self.assignor.hash(hasher);
-        self.producer.hash(hasher);
+        assignor.hash(hasher);
+        producer.hash(hasher);
     }
 }
 
 impl Hash for Coordinator {
     /// Packs the state into seven 64-bit words.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        assert!(self.group_epoch < MISSING && self.script_version < 8, "the epochs fit their bits");
-        for member in &self.members {
+        let Self {
+            ref members,
+            group_epoch,
+            assignment_epoch,
+            target,
+            script,
+            script_version,
+            noted_version,
+            interval_runs,
+            other,
+            forgotten,
+            committed,
+            staged,
+            newer,
+            fetched,
+            acknowledged,
+            sessions,
+            rebalances,
+            fail_overs,
+        } = *self;
+        assert!(group_epoch < MISSING && script_version < 8, "the epochs fit their bits");
+        for member in members {
             hasher.write_u64(member.word());
         }
         let low = |value: i8| value.to_le_bytes()[0];
         let pair = |a: Partitions, b: Partitions| a.0 | b.0 << 4;
-        let flags = u8::from(self.interval_runs) | u8::from(self.other) << 1 | self.script_version << 3;
+        let flags = u8::from(interval_runs) | u8::from(other) << 1 | script_version << 3;
         hasher.write_u64(u64::from_le_bytes([
-            low(self.group_epoch) | self.noted_version << 5,
-            low(self.assignment_epoch),
-            pair(self.target[0], self.target[1]),
-            pair(self.target[2], self.target[3]),
-            pair(self.script[0], self.script[1]),
-            pair(self.script[2], self.script[3]),
+            low(group_epoch) | noted_version << 5,
+            low(assignment_epoch),
+            pair(target[0], target[1]),
+            pair(target[2], target[3]),
+            pair(script[0], script[1]),
+            pair(script[2], script[3]),
             flags,
-            pair(self.forgotten, self.newer),
+            pair(forgotten, newer),
         ]));
-        let [a, b, c, d] = self.committed;
-        let [e, f, g, h] = self.staged;
+        let [a, b, c, d] = committed;
+        let [e, f, g, h] = staged;
         hasher.write_u64(u64::from_le_bytes([a, b, c, d, e, f, g, h]));
-        let [a, b, c, d] = self.acknowledged;
-        hasher.write_u64(u64::from_le_bytes([
-            a,
-            b,
-            c,
-            d,
-            self.fetched.0,
-            self.sessions,
-            self.rebalances,
-            self.fail_overs,
-        ]));
+        let [a, b, c, d] = acknowledged;
+        hasher.write_u64(u64::from_le_bytes([a, b, c, d, fetched.0, sessions, rebalances, fail_overs]));
     }
 }
 
 impl Member {
     fn word(&self) -> u64 {
+        let Self { epoch, previous, phase, assigned, pending, since, mark, topics, instance, armed, heard, timed } =
+            *self;
         let low = |value: i8| value.to_le_bytes()[0];
-        let [a, b, c, d] = self.since.map(low);
-        let flags = self.phase as u8
-            | self.topics << 2
-            | u8::from(self.heard) << 4
-            | u8::from(self.timed) << 5
-            | u8::from(self.instance != 0) << 6;
+        let [a, b, c, d] = since.map(low);
+        let flags =
+            phase as u8 | topics << 2 | u8::from(heard) << 4 | u8::from(timed) << 5 | u8::from(instance != 0) << 6;
         u64::from_le_bytes([
-            low(self.epoch),
-            low(self.previous),
+            low(epoch),
+            low(previous),
             flags,
-            self.assigned.0 | self.pending.0 << 4,
+            assigned.0 | pending.0 << 4,
             a | b << 4,
             c | d << 4,
-            low(self.mark),
-            low(self.armed),
+            low(mark),
+            low(armed),
         ])
     }
 }
@@ -89,31 +103,58 @@ impl Member {
 impl Hash for Consumer {
     /// Writes one 64-bit word, and a second only if a rarely used field is set.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let flags = u8::from(self.waiting)
-            | u8::from(self.unreported) << 1
-            | u8::from(self.full) << 2
-            | u8::from(self.resubscribed) << 3
-            | u8::from(self.transaction) << 4
-            | self.topics << 5;
+        let Self {
+            slot,
+            life,
+            epoch,
+            waiting,
+            seq,
+            owned,
+            wanted,
+            unreported,
+            full,
+            topics,
+            resubscribed,
+            positions,
+            open,
+            sent,
+            refused,
+            transaction,
+            grip,
+            commits,
+            transactions,
+            commit_give_ups,
+            leaves,
+            returns,
+            restarts,
+            subscriptions,
+            fetches,
+        } = *self;
+        let flags = u8::from(waiting)
+            | u8::from(unreported) << 1
+            | u8::from(full) << 2
+            | u8::from(resubscribed) << 3
+            | u8::from(transaction) << 4
+            | topics << 5;
         let rare = u64::from_le_bytes([
-            self.commit_give_ups | self.transactions << 4,
-            self.leaves | self.returns << 4,
-            self.restarts | self.subscriptions << 4,
-            self.fetches,
-            self.positions.0,
-            self.open,
-            self.sent.0 | u8::from(self.refused) << 4,
-            self.grip,
+            commit_give_ups | transactions << 4,
+            leaves | returns << 4,
+            restarts | subscriptions << 4,
+            fetches,
+            positions.0,
+            open,
+            sent.0 | u8::from(refused) << 4,
+            grip,
         ]);
         hasher.write_u64(u64::from_le_bytes([
-            self.slot | u8::from(rare != 0) << 7,
-            self.life as u8,
-            self.epoch.to_le_bytes()[0],
-            self.seq,
-            self.owned.0,
-            self.wanted.0,
+            slot | u8::from(rare != 0) << 7,
+            life as u8,
+            epoch.to_le_bytes()[0],
+            seq,
+            owned.0,
+            wanted.0,
             flags,
-            self.commits,
+            commits,
         ]));
         if rare != 0 {
             hasher.write_u64(rare);
@@ -123,13 +164,15 @@ impl Hash for Consumer {
 
 impl Hash for Producer {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u16(u16::from(self.stage as u8) << 8 | u16::from(self.id));
+        let Self { stage, id } = *self;
+        hasher.write_u16(u16::from(stage as u8) << 8 | u16::from(id));
     }
 }
 
 impl Hash for Assignor {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u32(u32::from(self.target) << 8 | u32::from(self.moves));
+        let Self { target, moves } = *self;
+        hasher.write_u32(u32::from(target) << 8 | u32::from(moves));
     }
 }
 
@@ -173,11 +216,8 @@ impl Hash for Msg {
 
 impl Commit {
     fn word(self) -> u64 {
-        u64::from(self.slot)
-            | bits(self.epoch) << 8
-            | u64::from(self.partitions.0) << 16
-            | u64::from(self.id) << 24
-            | u64::from(self.grip) << 32
+        let Self { slot, epoch, partitions, id, grip } = self;
+        u64::from(slot) | bits(epoch) << 8 | u64::from(partitions.0) << 16 | u64::from(id) << 24 | u64::from(grip) << 32
     }
 }
 
