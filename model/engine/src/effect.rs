@@ -14,7 +14,7 @@ use stateright::Model;
 use super::flags::PropertyFlags;
 use super::limits::{Limits, StopReason};
 use super::protocol::{Protocol, Walks};
-use super::simulate::Random;
+use super::simulate::{Random, uniform_walk};
 use super::world::{World, WorldState};
 
 /// These walks precede a search, because they reach a deep effect sooner.
@@ -66,11 +66,16 @@ impl<P: Protocol> Pair<P> {
     fn differs_on(&self, walks: Walks, limits: &Limits) -> Result<bool, StopReason> {
         for number in 0..walks.number {
             limits.stopped().map_or(Ok(()), Err)?;
-            let (mut random, mut state) = (Random::new(walks.seed, number), self.with.initial());
-            for _ in 0..walks.steps {
-                let Some(mut next) = self.common_successors(&state) else { return Ok(true) };
-                let Some(index) = random.choose(next.len()) else { break };
-                state = next.swap_remove(index);
+            let mut differs = false;
+            uniform_walk(&self.with, Random::new(walks.seed, number), |state, path| {
+                if path.steps() as u64 >= walks.steps {
+                    return false;
+                }
+                differs = self.common_successors(state).is_none();
+                !differs
+            });
+            if differs {
+                return Ok(true);
             }
         }
         Ok(false)

@@ -5,7 +5,7 @@ use stateright::Model;
 
 use crate::path::Indices;
 use crate::protocol::Protocol;
-use crate::world::World;
+use crate::world::{ActionOf, World, WorldState};
 
 /// The `SplitMix64` random number generator.
 ///
@@ -47,20 +47,40 @@ impl Random {
     }
 }
 
-/// Returns a random path of `depth` steps. It is shorter if it reaches a state without actions.
-pub fn random_path<P: Protocol>(protocol: &P, seed: u64, number: u64, depth: usize) -> Indices {
-    let world = World::new(protocol.clone());
-    let mut random = Random::new(seed, number);
-    let mut path = Indices(vec![0]);
-    let Some(mut state) = world.init_states().into_iter().next() else { return path };
+/// Continues `path`, which leads to `state`, and returns the longer path.
+///
+/// `choose` sees each state, with the path to it and its actions. It returns the index of the action to take, or `None` to end
+/// the walk.
+#[inline]
+pub(crate) fn wander<P: Protocol>(
+    world: &World<P>,
+    mut state: WorldState<P>,
+    mut path: Indices,
+    mut choose: impl FnMut(&WorldState<P>, &Indices, &[ActionOf<P>]) -> Option<usize>,
+) -> Indices {
     let mut actions = Vec::new();
-    while path.steps() < depth {
+    loop {
         actions.clear();
         world.actions(&state, &mut actions);
-        let Some(index) = random.choose(actions.len()) else { break };
-        let Some(next) = world.next_state(&state, actions[index]) else { break };
+        let Some(index) = choose(&state, &path, &actions) else { return path };
+        state = world.next_state(&state, actions[index]).expect("a listed action can be taken");
         path.0.push(index);
-        state = next;
     }
-    path
+}
+
+/// Takes the uniform walk that `random` chooses, as long as `goes_on` returns true for a state and the path to it.
+#[inline]
+pub(crate) fn uniform_walk<P: Protocol>(
+    world: &World<P>,
+    mut random: Random,
+    mut goes_on: impl FnMut(&WorldState<P>, &Indices) -> bool,
+) -> Indices {
+    wander(world, world.initial(), Indices(vec![0]), |state, path, actions| {
+        if goes_on(state, path) { random.choose(actions.len()) } else { None }
+    })
+}
+
+/// Returns a random path of `depth` steps. It is shorter if it reaches a state without actions.
+pub fn random_path<P: Protocol>(protocol: &P, seed: u64, number: u64, depth: usize) -> Indices {
+    uniform_walk(&World::new(protocol.clone()), Random::new(seed, number), |_, path| path.steps() < depth)
 }

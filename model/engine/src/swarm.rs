@@ -7,14 +7,13 @@ use std::collections::BTreeMap;
 use std::mem::{Discriminant, discriminant};
 
 use smallvec::SmallVec;
-use stateright::Model;
 
 use super::assertion::with_steps;
 use super::flags::{PropertyFlags, ones};
 use super::limits::Limits;
 use super::path::{Indices, walk};
 use super::protocol::Protocol;
-use super::simulate::Random;
+use super::simulate::{Random, wander};
 use super::world::{Action, ActionOf, World};
 
 const WALK_STEPS: usize = 100;
@@ -119,36 +118,31 @@ pub(crate) fn sample<P: Protocol>(
     limits: &Limits,
 ) -> Sample {
     let (mut sample, mut taken, starts) = (Sample::default(), 0, walk(world, start).expect("the path fits"));
-    let (mut actions, mut weights) = (Vec::new(), Weights { drawn: Vec::new(), routine: Vec::new() });
+    let mut weights = Weights { drawn: Vec::new(), routine: Vec::new() };
     let length = if start.steps() == 0 { WALK_STEPS } else { WALK_STEPS / 4 };
     while taken < steps && limits.stopped().is_none() {
         let kept = random.choose(2 * starts.len()).unwrap_or(0).min(start.steps());
-        let (mut state, mut path) = (starts[kept].0.clone(), Indices(start.0[..=kept].to_vec()));
         weights.drawn.clear();
-        with_steps(&world.protocol, |so_far| {
+        let path = with_steps(&world.protocol, |so_far| {
             so_far.extend(starts[..kept].iter().filter_map(|(_, action)| *action));
-            loop {
-                let flags = PropertyFlags { applied: wanted.applied & !sample.applied, ..wanted }.of(world, &state);
+            wander(world, starts[kept].0.clone(), Indices(start.0[..=kept].to_vec()), |state, path, actions| {
+                let flags = PropertyFlags { applied: wanted.applied & !sample.applied, ..wanted }.of(world, state);
                 sample.applied |= flags.applied;
                 for property in ones(flags.failed) {
                     if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
                         sample.violations.insert(property, path.clone());
                     }
                 }
-                actions.clear();
-                world.actions(&state, &mut actions);
                 let index = match choice {
                     Choice::Uniform => random.choose(actions.len()),
                     Choice::Weighted => weights.choose(actions.iter().map(kind::<P>), random),
-                };
-                let Some(index) = index else { break };
+                }?;
                 if path.steps() >= kept + length {
-                    break;
+                    return None;
                 }
                 so_far.push(actions[index]);
-                state = world.next_state(&state, actions[index]).expect("a listed action can be taken");
-                path.0.push(index);
-            }
+                Some(index)
+            })
         });
         taken += path.0.len() - kept;
         sample.walks += 1;

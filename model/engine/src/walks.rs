@@ -12,14 +12,13 @@ use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use nohash_hasher::NoHashHasher;
-use stateright::Model;
 
 use crate::flags::ones;
 use crate::limits::{Limits, Observer, Progress, StopReason};
 use crate::path::Indices;
 use crate::protocol::{Claim, Protocol, Walks};
 use crate::runs::{Cost, Counted, Shortest};
-use crate::simulate::Random;
+use crate::simulate::{Random, uniform_walk};
 use crate::world::{World, WorldState};
 
 /// Steps between two checks of the clock and the memory.
@@ -36,33 +35,25 @@ fn take<P: Protocol>(
     let hasher = super::world::STATE_HASHER;
     let mut seen = HashSet::<u64, BuildHasherDefault<NoHashHasher<u64>>>::default();
     let mut progress = Progress::default();
-    let mut actions = Vec::new();
     let walk_all = || {
         for number in 0..walks.number {
-            let mut random = Random::new(walks.seed, number);
-            let mut path = Indices(vec![0]);
-            let Some(mut state) = world.init_states().into_iter().next() else { break };
-            loop {
-                let mut cut = limits.exceeded(progress.unique);
+            let mut cut = None;
+            uniform_walk(world, Random::new(walks.seed, number), |state, path| {
+                cut = limits.exceeded(progress.unique);
                 if progress.generated % WATCH_STEPS == 0 {
                     observer.progress(progress);
                     cut = limits.reached(progress.unique);
                 }
                 if cut.is_some() {
-                    return cut;
+                    return false;
                 }
                 progress.generated += 1;
-                progress.unique += u64::from(seen.insert(hasher.hash_one(&state)));
+                progress.unique += u64::from(seen.insert(hasher.hash_one(state)));
                 progress.depth = progress.depth.max(path.steps() as u64);
-                if !each(&state, &path) || path.steps() as u64 >= walks.steps {
-                    break;
-                }
-                actions.clear();
-                world.actions(&state, &mut actions);
-                let Some(index) = random.choose(actions.len()) else { break };
-                let Some(next) = world.next_state(&state, actions[index]) else { break };
-                path.0.push(index);
-                state = next;
+                each(state, path) && (path.steps() as u64) < walks.steps
+            });
+            if cut.is_some() {
+                return cut;
             }
         }
         observer.progress(progress);
