@@ -70,6 +70,26 @@ pub struct Actor {
     pub setting: Setting,
 }
 
+impl Actor {
+    /// Fires a timer at a replica. `before` is a copy of that replica, and `send` takes the receiver's id.
+    #[inline]
+    pub(crate) fn handle_in_place(
+        &self,
+        before: &Broker,
+        broker: &mut Broker,
+        timer: Timer,
+        mut send: impl FnMut(u8, Msg),
+    ) {
+        let sends = broker.time_out_from(before, &self.setting, timer).sends;
+        if let (Some(elect), Part::Broker(id)) = (sends, self.part) {
+            send(1 - id, elect);
+            send(1 - id, Msg::Replicate { from: broker.log.end });
+        }
+    }
+}
+
+/// The searches call [`Actor::handle_in_place`] directly, so `on_timeout` must do nothing else.
+///
 /// Handlers never set or cancel timers, because [`next`](super::next) computes the enabled ones from the state.
 impl StaterightActor for Actor {
     type Msg = Msg;
@@ -114,13 +134,7 @@ impl StaterightActor for Actor {
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
-        if let (ActorState::Broker(broker), Part::Broker(id)) = (state.to_mut(), self.part) {
-            let sends = broker.time_out(&self.setting, *timer).sends;
-            if let Some(elect) = sends {
-                let other = to(1 - id);
-                out.send(other, elect);
-                out.send(other, Msg::Replicate { from: broker.log.end });
-            }
-        }
+        let ActorState::Broker(broker) = state.to_mut() else { unreachable!("the consumer has no timers") };
+        self.handle_in_place(&broker.clone(), broker, *timer, |other, msg| out.send(to(other), msg));
     }
 }

@@ -80,6 +80,44 @@ pub enum State {
     Brokers(Brokers),
 }
 
+impl State {
+    fn part(&mut self) -> Part<'_> {
+        match self {
+            Self::Quorum(quorum) => Part::Quorum(quorum),
+            Self::Brokers(brokers) => Part::Brokers(brokers),
+        }
+    }
+}
+
+/// The state that a step changes.
+enum Part<'a> {
+    Quorum(&'a mut Quorum),
+    Brokers(&'a mut Brokers),
+}
+
+#[derive(Clone, Copy)]
+enum Input<'a> {
+    Step(Step),
+    Update(&'a Update),
+}
+
+impl Node {
+    /// Takes a step. Only the controller sends an update, which goes to the brokers.
+    #[inline]
+    fn handle_in_place(&self, part: Part<'_>, input: Input<'_>, send: impl FnOnce(Update)) {
+        match (part, input) {
+            (Part::Quorum(quorum), Input::Step(step)) => {
+                quorum.spend(step);
+                send(quorum.handle(&self.0, step, &mut Labels::default()));
+            }
+            (Part::Quorum(_), Input::Update(_)) => unreachable!("only the brokers receive updates"),
+            (Part::Brokers(brokers), Input::Step(step)) => drop(brokers.act(&self.0, step)),
+            (Part::Brokers(brokers), Input::Update(update)) => drop(brokers.receive(&self.0, update)),
+        }
+    }
+}
+
+/// The searches call [`Node::handle_in_place`] directly, so these handlers must do nothing else.
 impl Actor for Node {
     type Msg = Update;
     type Timer = Step;
@@ -92,18 +130,11 @@ impl Actor for Node {
         if index_of(id) == QUORUM { State::Quorum(quorum) } else { State::Brokers(brokers) }
     }
 
-    fn on_msg(&self, _: Id, state: &mut Cow<'_, State>, _: Id, update: Update, _: &mut Out<Self>) {
-        let State::Brokers(brokers) = state.to_mut() else { unreachable!("only the brokers receive updates") };
-        brokers.receive(&self.0, &update);
+    fn on_msg(&self, _: Id, state: &mut Cow<'_, State>, _: Id, update: Update, out: &mut Out<Self>) {
+        self.handle_in_place(state.to_mut().part(), Input::Update(&update), |sent| out.send(to(BROKERS), sent));
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, State>, step: &Step, out: &mut Out<Self>) {
-        match state.to_mut() {
-            State::Quorum(quorum) => {
-                quorum.spend(*step);
-                out.send(to(BROKERS), quorum.handle(&self.0, *step, &mut Labels::default()));
-            }
-            State::Brokers(brokers) => drop(brokers.act(&self.0, *step)),
-        }
+        self.handle_in_place(state.to_mut().part(), Input::Step(*step), |sent| out.send(to(BROKERS), sent));
     }
 }

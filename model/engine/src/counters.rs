@@ -6,6 +6,7 @@ use std::fmt;
 use stateright::actor::{Actor, Id, Out};
 
 use crate::protocol::{Claim, Protocol};
+use crate::shortcuts::Shortcuts;
 use crate::world::{ActionOf, WorldState};
 
 /// The limit of each counter. The widest depth then has hundreds of states.
@@ -59,15 +60,6 @@ impl Protocol for Counters {
         (0..3).filter(|index| counters[*index] < MOST).for_each(each);
     }
 
-    fn successors(&self, counters: &[u8; 3], next: &mut Vec<[u8; 3]>) -> bool {
-        self.timers(counters, 0, &mut |index| {
-            let mut raised = *counters;
-            raised[index] += 1;
-            next.push(raised);
-        });
-        true
-    }
-
     fn properties(&self) -> &'static [Claim<Self>] {
         &[Claim {
             id: "avoids-a-state",
@@ -88,5 +80,20 @@ impl Protocol for Counters {
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{:?}", state.actors)
+    }
+
+    fn shortcuts(&self) -> &impl Shortcuts<Self> {
+        self
+    }
+}
+
+impl Shortcuts<Self> for Counters {
+    fn successors(&self, counters: &[u8; 3], next: &mut Vec<[u8; 3]>) -> bool {
+        self.timers(counters, 0, &mut |index| {
+            let mut raised = *counters;
+            raised[index] += 1;
+            next.push(raised);
+        });
+        true
     }
 }

@@ -162,7 +162,7 @@ impl<P: Protocol> Events<P> {
         self.add_bits(self.of_step(model, before, action, after));
     }
 
-    /// Records the events of a step that [`Protocol::handle_in_place`] has taken.
+    /// Records the events of a step that [`Shortcuts::step_in_place`](crate::shortcuts::Shortcuts::step_in_place) has taken.
     #[inline]
     pub fn mark(&self, mark: impl FnOnce(&mut Marks<P::Event>))
     where

@@ -7,14 +7,17 @@
 #![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 
 // The floor: what a model implements and uses.
+mod commands;
 pub mod condition;
 pub mod copying;
+pub mod diagram;
 pub mod events;
 pub mod fairness;
 pub mod keys;
 pub mod outcome;
 pub mod protocol;
 pub mod scene;
+pub mod shortcuts;
 pub mod verbs;
 pub mod world;
 

@@ -14,12 +14,14 @@ use serde::{Deserialize, Serialize};
 use stateright::actor::Actor;
 
 use crate::condition::Condition;
-use crate::events::{Events, Fault};
+use crate::diagram::Diagram;
+use crate::events::Events;
 use crate::fairness::Fairness;
 use crate::keys::Key;
 use crate::outcome::{Impact, Role};
 use crate::scene::{Harm, Scene};
-use crate::verbs::{Undone, Verbs};
+use crate::shortcuts::Shortcuts;
+use crate::verbs::Verbs;
 use crate::world::{Action, ActionOf, Envelope, World, WorldState};
 
 /// The states of a path, each with the action taken from it, as in Stateright's `Path::into_vec`. The last state has no
@@ -52,17 +54,10 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     /// Descriptive names for the properties, as pairs of id and name. A property without one is shown by its id.
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
 
-    /// False if a message stands for several of the real system's, which the scenes then name.
-    const SHOWS_MESSAGES: bool = true;
     /// The schedule and the goals with which a hunt looks for endless work.
     const FAIRNESS: Option<Fairness<Self>> = None;
     /// The names of its steps in stories.
     const VERBS: Option<Verbs<Self>> = None;
-
-    /// The work that is left at the end of a story, and that no property is about.
-    fn left_undone(&self, _: &Self::Actors) -> Option<Undone> {
-        None
-    }
 
     /// Returns the actors. An actor's id is its index in this list.
     ///
@@ -81,24 +76,12 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     fn set_actor_state(&self, actors: &mut Self::Actors, id: u8, state: Self::ActorState);
     /// Calls `each` for every timer that is set at the actor `id`, in ascending order.
     ///
-    /// The timers must be a pure function of the actor's state and the configuration.
+    /// The timers must be a pure function of the actor's state and the configuration. An actor need not set them, but a
+    /// step fails if it sets one that is not listed afterwards.
     fn timers(&self, actors: &Self::Actors, id: u8, each: &mut dyn FnMut(Self::Timer));
-    /// A shortcut for a model with one actor and no events: appends the state after each of its timers, in their order.
-    /// Returns false if the model has no such shortcut.
-    fn successors(&self, state: &Self::ActorState, next: &mut Vec<Self::ActorState>) -> bool {
-        let _ = (state, next);
-        false
-    }
-    /// A shortcut that copies no actor's state: runs the action's handler on `after`, and records the step's events. `after`
-    /// starts as `before` without the delivered message. Returns false if the model has no such shortcut.
-    fn handle_in_place(&self, before: &Self::Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
-        let _ = (before, action, after);
-        false
-    }
-    /// True only if an earlier action of this state has the same successor and events, so that a search can skip this one.
-    fn repeats_earlier_action(&self, actors: &Self::Actors, action: &ActionOf<Self>) -> bool {
-        let _ = (actors, action);
-        false
+    /// The faster ways in which a search can take this protocol's steps.
+    fn shortcuts(&self) -> &impl Shortcuts<Self> {
+        &()
     }
     /// Returns true if the network can drop messages.
     fn lossy(&self) -> bool {
@@ -119,10 +102,6 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     #[must_use]
     fn without_conditions(&self) -> Self {
         self.clone()
-    }
-    /// The faults that the bounds rule out, in words, such as "broker crashes".
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        self.events().map_or_default(|events| events.observed(self).words(&Fault::is_ruled_out))
     }
     /// Where the searches record the faults and the work that occur.
     fn events(&self) -> Option<&Events<Self>> {
@@ -201,28 +180,13 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     fn actor_name(&self, id: u8) -> String {
         format!("actor {id}")
     }
-    /// Returns the columns of a sequence diagram. The default is one per actor, but an actor that models several
-    /// brokers can have several.
-    fn lanes(&self) -> Vec<String> {
-        (0..self.actors().len()).map(|id| self.actor_name(u8::try_from(id).unwrap_or(u8::MAX))).collect()
-    }
-    /// Returns the diagram column in which the actor `id` sends or receives `msg`.
-    fn lane(&self, id: u8, msg: &Self::Msg) -> u8 {
-        let _ = msg;
-        id
-    }
-    /// Returns the diagram column in which `timer` fires at the actor `id`.
-    fn lane_of_timer(&self, id: u8, timer: &Self::Timer) -> u8 {
-        let _ = timer;
-        id
+    /// The layout of its sequence diagrams.
+    fn diagram(&self) -> &impl Diagram<Self> {
+        &()
     }
     /// Describes a message for an arrow in a diagram, for example `heartbeat 2 {t-0}`.
     fn describe_message(&self, msg: &Self::Msg) -> String {
         format!("{msg:?}")
-    }
-    /// Like [`Self::describe_message`], with only the fields that the rules of the sender `src` put on the wire.
-    fn describe_sent(&self, _src: u8, msg: &Self::Msg) -> String {
-        self.describe_message(msg)
     }
     /// Returns the last state of a path as a table of named values. It is used to draw the state and to list what a
     /// step changed.

@@ -94,6 +94,8 @@ pub struct Verbs<P: Protocol> {
     pub unlimited: fn(&P) -> P,
     /// Names the limit that blocks a step.
     pub limit: fn(&P, &WorldState<P>, &Move) -> String,
+    /// The work that is left at the end of a story, and that no property is about.
+    pub left_undone: fn(&P, &P::Actors) -> Option<Undone>,
 }
 
 impl<P: Protocol> Verbs<P> {

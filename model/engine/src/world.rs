@@ -13,6 +13,7 @@
 //! deliberately differs from `ActorModel` in two ways:
 //!
 //! - Timers are computed from an actor's state ([`Protocol::timers`]), so they are neither stored nor hashed.
+//!   A timer that an actor sets or cancels must agree with them.
 //! - A step can violate a property ([`Protocol::step_violations`]), and the next state records that in a bit. All these
 //!   bits stay zero in a correct protocol.
 
@@ -27,10 +28,12 @@ use smallvec::SmallVec;
 use stateright::actor::{Actor, Command, Id, Out};
 use stateright::{Model, Path, Property};
 
+use crate::commands::{self, TimerCommand};
 use crate::condition::observation;
 use crate::copying::copied;
 use crate::copying::overwrite;
 use crate::protocol::{Claim, Protocol, Walk};
+use crate::shortcuts::Shortcuts;
 
 /// Fingerprints states within one process. Its seeds are fixed, so that a run can be repeated.
 pub(super) const STATE_HASHER: ahash::RandomState =
@@ -94,12 +97,14 @@ impl<P: Protocol> PartialEq for WorldState<P> {
 
 impl<P: Protocol> Eq for WorldState<P> {}
 
+#[deny(unused_variables)]
 impl<P: Protocol> Hash for WorldState<P> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.actors.hash(hasher);
+        let Self { actors, network, violated } = self;
+        actors.hash(hasher);
         // A slice hashes its length first, so a message cannot be confused with the next field.
-        self.network.hash(hasher);
-        self.violated.hash(hasher);
+        network.hash(hasher);
+        violated.hash(hasher);
     }
 }
 
@@ -238,7 +243,7 @@ impl<P: Protocol> World<P> {
     pub(crate) fn step_into(&self, state: &WorldState<P>, action: &ActionOf<P>, next: &mut WorldState<P>) {
         next.clone_from(state);
         assert!(next.consume(action), "a listed action can be taken");
-        if !self.protocol.handle_in_place(&state.actors, action, next) {
+        if !self.protocol.shortcuts().step_in_place(&state.actors, action, next) {
             self.run_actor(state, action, next, true);
         }
         self.mark(state, action, next);
@@ -250,12 +255,16 @@ impl<P: Protocol> World<P> {
             return;
         }
         let local = self.protocol.actor_state(&state.actors, action.actor());
-        let new = self.handle(&local, action, |envelope| next.send(envelope));
+        let mut timers = Vec::new();
+        let new = self.handle(&local, action, |envelope| next.send(envelope), &mut timers);
         if happens {
             self.record(&local, action, &new);
         }
         if let Cow::Owned(changed) = new {
             self.protocol.set_actor_state(&mut next.actors, action.actor(), changed);
+        }
+        if !timers.is_empty() {
+            commands::require_timers(&self.protocol, &next.actors, action.actor(), &timers);
         }
     }
 
@@ -275,8 +284,15 @@ impl<P: Protocol> World<P> {
         action: &ActionOf<P>,
         send: impl FnMut(Envelope<P::Msg>),
     ) -> Cow<'a, P::ActorState> {
-        let new = self.handle(local, action, send);
+        let mut timers = Vec::new();
+        let new = self.handle(local, action, send, &mut timers);
         self.record(local, action, &new);
+        if !timers.is_empty() {
+            // An actor's timers depend only on its own state, so the initial states can stand for the others.
+            let mut actors = self.initial().actors;
+            self.protocol.set_actor_state(&mut actors, action.actor(), new.as_ref().clone());
+            commands::require_timers(&self.protocol, &actors, action.actor(), &timers);
+        }
         new
     }
 
@@ -293,6 +309,7 @@ impl<P: Protocol> World<P> {
         local: &'a P::ActorState,
         action: &ActionOf<P>,
         mut send: impl FnMut(Envelope<P::Msg>),
+        timers: &mut Vec<TimerCommand<P::Timer>>,
     ) -> Cow<'a, P::ActorState> {
         let me = action.actor();
         let actor = &self.protocol.actors()[usize::from(me)];
@@ -306,10 +323,11 @@ impl<P: Protocol> World<P> {
         }
         let mut ignored = matches!(local, Cow::Borrowed(_));
         for command in out.iter() {
-            // Only sends matter: timers are computed from the state, and no protocol uses random choices or storage.
             if let Command::Send(dst, msg) = command {
                 send(Envelope { src: me, dst: u8::try_from(usize::from(*dst)).unwrap_or(u8::MAX), msg: *msg });
                 ignored = false;
+            } else {
+                commands::note(&self.protocol, me, command, timers);
             }
         }
         if ignored {
@@ -336,7 +354,8 @@ impl<P: Protocol> WorldState<P> {
     }
 }
 
-fn insert<M: Copy + Ord>(network: &mut Network<M>, envelope: Envelope<M>) {
+/// Puts a message in flight.
+pub fn insert<M: Copy + Ord>(network: &mut Network<M>, envelope: Envelope<M>) {
     let at = network.partition_point(|other| *other <= envelope);
     network.insert(at, envelope);
 }
@@ -348,18 +367,28 @@ impl<P: Protocol> Model for World<P> {
     fn init_states(&self) -> Vec<Self::State> {
         let mut network = Network::new();
         let mut states = Vec::new();
-        for (index, actor) in self.protocol.actors().iter().enumerate() {
+        let mut timers_by_actor = Vec::new();
+        for (src, actor) in (0..).zip(self.protocol.actors()) {
             let mut out = Out::new();
-            states.push(actor.on_start(Id::from(index), &None, &mut out));
-            for command in out {
+            let mut timers = Vec::new();
+            states.push(actor.on_start(to(src), &None, &mut out));
+            for command in out.iter() {
                 if let Command::Send(dst, msg) = command {
-                    let src = u8::try_from(index).unwrap_or(u8::MAX);
-                    let dst = u8::try_from(usize::from(dst)).unwrap_or(u8::MAX);
-                    insert(&mut network, Envelope { src, dst, msg });
+                    let dst = u8::try_from(usize::from(*dst)).unwrap_or(u8::MAX);
+                    insert(&mut network, Envelope { src, dst, msg: *msg });
+                } else {
+                    commands::note(&self.protocol, src, command, &mut timers);
                 }
             }
+            if !timers.is_empty() {
+                timers_by_actor.push((src, timers));
+            }
         }
-        vec![WorldState { actors: self.protocol.pack(states), network, violated: 0 }]
+        let actors = self.protocol.pack(states);
+        for (id, timers) in timers_by_actor {
+            commands::require_timers(&self.protocol, &actors, id, &timers);
+        }
+        vec![WorldState { actors, network, violated: 0 }]
     }
 
     fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>) {

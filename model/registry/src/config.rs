@@ -11,13 +11,13 @@ use fencepost_fixtures::variants::history::release_table;
 use serde_json::Value;
 
 use super::changes::{about, append_changes, apply_bounds};
+use super::instance::Typed;
 use super::names::Name;
 use super::origin::Origin;
 use super::registration::Registration;
 use super::release::{self, Returned};
 use super::rule_set::Naming;
 use super::tables::Tables;
-use super::typed::Typed;
 use super::{Entry, GENERAL, ModelInstance, Registry, STARTERS, UnknownName};
 use fencepost_engine::harness::tunable::Tunable;
 use fencepost_engine::keys::About;

@@ -17,17 +17,16 @@ pub mod shipped;
 mod shorthand;
 mod tables;
 pub mod traces;
-mod typed;
 
 use std::sync::Arc;
 
-pub use self::instance::{ModelInstance, Property};
+use self::instance::Typed;
+pub use self::instance::{Claims, Describe, ModelInstance, Paths, Property, Sampling, Search, Stories};
 pub use self::names::{UnknownName, matches};
 use self::registration::Registration;
 use self::shipped::Shipped;
 pub use self::shorthand::variant_of_release;
 pub use self::traces::RenderError;
-use self::typed::Typed;
 use fencepost_engine::compiled::Compiled;
 pub use fencepost_engine::harness::{GENERAL, STARTERS};
 use fencepost_engine::protocol::{Catalogue, Exported, Goal};

@@ -1,5 +1,6 @@
 //! Tests of the checker and its commands, mostly on a toy protocol.
 
+mod actor_commands;
 mod addresses;
 mod advice;
 mod answers;

@@ -17,6 +17,7 @@ mod random_bounds;
 mod replication_bounds;
 mod replication_moves;
 mod replication_tables;
+mod shortcuts;
 mod states;
 mod tla_parity;
 mod written_traces;

@@ -73,6 +73,15 @@ impl Tiering {
 #[derive(Clone, Debug)]
 pub struct Node(Setting);
 
+impl Node {
+    /// Takes a step.
+    #[inline]
+    fn handle_in_place(&self, cluster: &mut Cluster, step: Step) {
+        cluster.take(&self.0, step);
+    }
+}
+
+/// The searches call [`Node::handle_in_place`] directly, so these handlers must do nothing else.
 impl Actor for Node {
     type Msg = ();
     type Timer = Step;
@@ -85,6 +94,6 @@ impl Actor for Node {
     }
 
     fn on_timeout(&self, _: Id, cluster: &mut Cow<'_, Cluster>, step: &Step, _: &mut Out<Self>) {
-        cluster.to_mut().take(&self.0, *step);
+        self.handle_in_place(cluster.to_mut(), *step);
     }
 }

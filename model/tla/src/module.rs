@@ -13,8 +13,10 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene, last_step};
+use fencepost_engine::shortcuts::Shortcuts;
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 /// A TLA+ module with its constants.
@@ -50,7 +52,7 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
     fn describe(state: &Self::State, formatter: &mut fmt::Formatter<'_>) -> fmt::Result;
     /// Describes a step in a few words.
     fn describe_step(&self, step: Self::Step) -> String;
-    /// See [`Protocol::lanes`]. [`Self::scene`] names the lane of each step.
+    /// See [`Diagram::lanes`]. [`Self::scene`] names the lane of each step.
     fn lanes(&self) -> Vec<String> {
         vec![Self::NAME.to_owned()]
     }
@@ -142,10 +144,6 @@ impl<M: Module> Protocol for Tla<M> {
     fn timers(&self, actors: &M::State, _: u8, each: &mut dyn FnMut(M::Step)) {
         self.module().enabled(actors, each);
     }
-    fn successors(&self, state: &M::State, next: &mut Vec<M::State>) -> bool {
-        self.module().successors(state, next);
-        true
-    }
     fn properties(&self) -> &'static [Claim<Self>] {
         M::CLAIMS
     }
@@ -186,9 +184,6 @@ impl<M: Module> Protocol for Tla<M> {
     fn describe_message(&self, msg: &NoMessage) -> String {
         match *msg {}
     }
-    fn lanes(&self) -> Vec<String> {
-        self.module().lanes()
-    }
     fn scene(&self, walk: &Walk<Self>) -> Scene {
         let step = last_step(walk).and_then(|(_, action, _)| match action {
             Action::Timeout(_, step) => Some(*step),
@@ -198,6 +193,27 @@ impl<M: Module> Protocol for Tla<M> {
     }
     fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
         self.module().harm(&walk.last()?.0.actors, property)
+    }
+
+    fn shortcuts(&self) -> &impl Shortcuts<Self> {
+        self
+    }
+
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl<M: Module> Shortcuts<Self> for Tla<M> {
+    fn successors(&self, state: &M::State, next: &mut Vec<M::State>) -> bool {
+        self.module().successors(state, next);
+        true
+    }
+}
+
+impl<M: Module> Diagram<Self> for Tla<M> {
+    fn lanes(&self) -> Vec<String> {
+        self.module().lanes()
     }
 }
 

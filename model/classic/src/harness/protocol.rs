@@ -10,6 +10,7 @@ use crate::labels::Label;
 use crate::message::{Choice, Commit, MemberId, Msg, Timer};
 use crate::properties::{self, commit_in, group};
 use crate::{Classic, Node, State, input_of, monitor};
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::outcome::Role;
 use fencepost_engine::parts::partitions::Partitions;
@@ -116,11 +117,6 @@ impl Protocol for Classic {
         }
     }
 
-    fn lanes(&self) -> Vec<String> {
-        let clients = self.nodes[1..].iter().map(|node| display::client_lane(self, node.index - 1));
-        std::iter::once(self.actor_name(0)).chain(clients).collect()
-    }
-
     fn describe_message(&self, msg: &Msg) -> String {
         crate::words::message(*msg)
     }
@@ -131,6 +127,17 @@ impl Protocol for Classic {
 
     fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
         display::harm(self, walk, property)
+    }
+
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Diagram<Self> for Classic {
+    fn lanes(&self) -> Vec<String> {
+        let clients = self.nodes[1..].iter().map(|node| display::client_lane(self, node.index - 1));
+        std::iter::once(self.actor_name(0)).chain(clients).collect()
     }
 }
 

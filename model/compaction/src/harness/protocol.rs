@@ -10,13 +10,15 @@ use crate::message::{Msg, Timer};
 use crate::reader::Reader;
 use crate::{Compaction, next, properties};
 use fencepost_engine::condition::Condition;
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
 use fencepost_engine::outcome::{Impact, Role, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
+use fencepost_engine::shortcuts::Shortcuts;
 use fencepost_engine::verbs::Verbs;
-use fencepost_engine::world::{Action, ActionOf, World, WorldState};
+use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState, insert};
 
 impl Protocol for Compaction {
     type Msg = Msg;
@@ -65,20 +67,6 @@ impl Protocol for Compaction {
             (Part::Broker(id), Some(other)) => next::at_replica(&self.setting, id, other, each),
             _ => {}
         }
-    }
-
-    #[inline]
-    fn handle_in_place(&self, before: &Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
-        // Without a second replica, a timer sends no message.
-        let (Action::Timeout(0, timer), None) = (action, &before.other) else { return false };
-        after.actors.broker.time_out_from(&before.broker, &self.setting, *timer);
-        self.events.mark(|marks| self.mark_timer(&before.broker, *timer, marks));
-        true
-    }
-
-    #[inline]
-    fn repeats_earlier_action(&self, actors: &Actors, action: &ActionOf<Self>) -> bool {
-        matches!(action, Action::Timeout(0, timer) if self.repeats_earlier_timer(&actors.broker, *timer))
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
@@ -157,11 +145,37 @@ impl Protocol for Compaction {
         display::text::actor(self, id)
     }
 
-    fn lanes(&self) -> Vec<String> {
-        display::scene::lanes(self)
-    }
-
     fn describe_message(&self, msg: &Msg) -> String {
         display::text::message(msg)
+    }
+
+    fn shortcuts(&self) -> &impl Shortcuts<Self> {
+        self
+    }
+
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Shortcuts<Self> for Compaction {
+    #[inline]
+    fn step_in_place(&self, before: &Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        let Action::Timeout(0, timer) = action else { return false };
+        let send = |dst, msg| insert(&mut after.network, Envelope { src: 0, dst, msg });
+        self.actors()[0].handle_in_place(&before.broker, &mut after.actors.broker, *timer, send);
+        self.events.mark(|marks| self.mark_timer(&before.broker, *timer, marks));
+        true
+    }
+
+    #[inline]
+    fn repeats_earlier_action(&self, actors: &Actors, action: &ActionOf<Self>) -> bool {
+        matches!(action, Action::Timeout(0, timer) if self.repeats_earlier_timer(&actors.broker, *timer))
+    }
+}
+
+impl Diagram<Self> for Compaction {
+    fn lanes(&self) -> Vec<String> {
+        display::scene::lanes(self)
     }
 }

@@ -12,7 +12,8 @@ use fencepost_engine::verbs::By::{self, Check, Limit, NoEffect, Story};
 use fencepost_engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
-pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
+pub(super) const VERBS: Verbs<Compaction> =
+    Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, left_undone: |_, _| None };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
 const POLICY_IGNORED: Since =

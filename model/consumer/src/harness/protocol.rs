@@ -8,11 +8,12 @@ use crate::labels::NAMES;
 use crate::message::{CONSUMER, Msg, Timer};
 use crate::{Consumer, client, cluster, next, properties, words};
 use fencepost_engine::condition::Condition;
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::outcome::{Impact, Role, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
-use fencepost_engine::verbs::{Undone, Verbs};
+use fencepost_engine::verbs::Verbs;
 use fencepost_engine::world::{ActionOf, World, WorldState};
 
 impl Protocol for Consumer {
@@ -25,10 +26,6 @@ impl Protocol for Consumer {
     const NAME: &'static str = "consumer";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
     const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
-
-    fn left_undone(&self, actors: &Actors) -> Option<Undone> {
-        verbs::unread(&self.setting, actors)
-    }
 
     fn actors(&self) -> &[Actor] {
         &self.actors[..]
@@ -149,6 +146,12 @@ impl Protocol for Consumer {
         display::messages::named(msg)
     }
 
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Diagram<Self> for Consumer {
     fn lanes(&self) -> Vec<String> {
         (0..self.setting.bounds.brokers).map(words::broker).chain(["consumer".to_owned()]).collect()
     }

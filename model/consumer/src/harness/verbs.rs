@@ -15,7 +15,14 @@ use fencepost_engine::verbs::By::{Check, Limit, NoEffect, Story};
 use fencepost_engine::verbs::{BROKERS, Move, Obstacle, Undone, Verbs, named, numeral};
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
-pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
+pub(super) const VERBS: Verbs<Consumer> = Verbs {
+    name,
+    obstacle,
+    may_retry: |_| false,
+    unlimited,
+    limit,
+    left_undone: |model, actors| unread(&model.setting, actors),
+};
 const CLIENT: &str = "consumer";
 const STALL: &str = "the consumer rejects the current metadata as outdated";
 
@@ -65,7 +72,7 @@ fn name(world: &World<Consumer>, state: &WorldState<Consumer>, action: &ActionOf
 }
 
 /// Says why the consumer does not read on, unless an exception has told the application.
-pub(super) fn unread(setting: &Setting, Actors { cluster, client }: &Actors) -> Option<Undone> {
+fn unread(setting: &Setting, Actors { cluster, client }: &Actors) -> Option<Undone> {
     let (leader, preferred) = (cluster.leader().filter(|_| client.thrown.is_none())?, setting.bounds.preferred);
     if client.rejects(setting, cluster.elected()) {
         return Some(Undone::Stuck(format!("At the end, {STALL}.")));

@@ -13,14 +13,16 @@ use crate::message::{Step, Update};
 use crate::properties::{self, cluster};
 use crate::quorum::Quorum;
 use crate::setting::Setting;
-use crate::{BROKERS, Controller, Node, QUORUM, State};
+use crate::{BROKERS, Controller, Input, Node, Part, QUORUM, State};
 use fencepost_engine::condition::Condition;
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::outcome::{Impact, Role};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
 use fencepost_engine::scene::{Harm, Scene};
-use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use fencepost_engine::shortcuts::Shortcuts;
+use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState, insert};
 
 impl Protocol for Controller {
     type Msg = Update;
@@ -31,7 +33,6 @@ impl Protocol for Controller {
 
     const NAME: &'static str = "controller";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
-    const SHOWS_MESSAGES: bool = false;
 
     fn actors(&self) -> &[Node] {
         &self.nodes
@@ -74,30 +75,6 @@ impl Protocol for Controller {
         } else {
             steps(each);
         }
-    }
-
-    #[inline]
-    fn handle_in_place(&self, before: &Self::Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
-        let ((quorum, brokers), labels) = (&mut after.actors, &mut Labels::default());
-        match action {
-            Action::Timeout(QUORUM, step) => {
-                quorum.spend(*step);
-                let msg = quorum.handle(&self.setting, *step, labels);
-                after.send(Envelope { src: QUORUM, dst: BROKERS, msg });
-            }
-            Action::Timeout(_, step) => *labels = brokers.act(&self.setting, *step),
-            Action::Deliver(sent) => *labels = brokers.receive(&self.setting, &sent.msg),
-            Action::Drop(_) => unreachable!("no update is lost"),
-        }
-        self.events.mark(|marks| {
-            if action.actor() == QUORUM {
-                mark_quorum(&before.0, &after.actors.0, marks);
-            } else {
-                mark_brokers(&after.actors.1, marks);
-            }
-            self.mark_action(action, marks);
-        });
-        true
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
@@ -160,15 +137,6 @@ impl Protocol for Controller {
         if id == QUORUM { "controller" } else { "cluster" }.to_owned()
     }
 
-    fn lanes(&self) -> Vec<String> {
-        display::lanes(self)
-    }
-
-    /// The scene names the broker that takes a step.
-    fn lane_of_timer(&self, _: u8, _: &Step) -> u8 {
-        QUORUM
-    }
-
     fn describe_message(&self, update: &Update) -> String {
         display::update(update)
     }
@@ -179,6 +147,53 @@ impl Protocol for Controller {
 
     fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
         display::harm(self, walk, property)
+    }
+
+    fn shortcuts(&self) -> &impl Shortcuts<Self> {
+        self
+    }
+
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Shortcuts<Self> for Controller {
+    #[inline]
+    fn step_in_place(&self, before: &(Quorum, Brokers), action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        let (quorum, brokers) = &mut after.actors;
+        let part = if action.actor() == QUORUM { Part::Quorum(quorum) } else { Part::Brokers(brokers) };
+        let input = match action {
+            Action::Timeout(_, step) => Input::Step(*step),
+            Action::Deliver(sent) => Input::Update(&sent.msg),
+            Action::Drop(_) => unreachable!("no update is lost"),
+        };
+        let send = |msg| insert(&mut after.network, Envelope { src: QUORUM, dst: BROKERS, msg });
+        self.nodes[usize::from(action.actor())].handle_in_place(part, input, send);
+        self.events.mark(|marks| {
+            if action.actor() == QUORUM {
+                mark_quorum(&before.0, &after.actors.0, marks);
+            } else {
+                mark_brokers(&after.actors.1, marks);
+            }
+            self.mark_action(action, marks);
+        });
+        true
+    }
+}
+
+impl Diagram<Self> for Controller {
+    fn shows_messages(&self) -> bool {
+        false
+    }
+
+    fn lanes(&self) -> Vec<String> {
+        display::lanes(self)
+    }
+
+    /// The scene names the broker that takes a step.
+    fn lane_of_timer(&self, _: u8, _: &Step) -> u8 {
+        QUORUM
     }
 }
 

@@ -12,6 +12,7 @@ use crate::flags::ones;
 use crate::limits::{Limits, Silent};
 use crate::path::{Indices, walk};
 use crate::protocol::Protocol;
+use crate::shortcuts::Shortcuts;
 use crate::world::World;
 
 /// Panics unless the path's last state, and no earlier one, violates the property with this index.
@@ -61,7 +62,7 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
             let (expected_labels, print) = (protocol.labels(&state, &action, &after), fingerprint(&after));
             let (successor, number) = (new.len(), narrow(found.len()));
             let target = *found.entry(print).or_insert(number);
-            if protocol.repeats_earlier_action(&state.actors, &action) && !targets.contains(&target) {
+            if protocol.shortcuts().repeats_earlier_action(&state.actors, &action) && !targets.contains(&target) {
                 return differs("reason to skip");
             }
             targets.push(target);

@@ -9,6 +9,7 @@ use super::space::{Expand, Key, LabelSets, Space, Successors};
 use crate::flags::PropertyFlags;
 use crate::protocol::Protocol;
 use crate::reads::{Forgetter, Piece};
+use crate::shortcuts::Shortcuts;
 use crate::world::{ActionOf, World, WorldState};
 
 /// A model that encodes its states much faster than serde can. `audit` checks that the encoding loses nothing.
@@ -140,7 +141,7 @@ impl<P: Encodable> Expand<Node> for Expander<'_, P> {
             world.actions(state, actions);
             next.counts.push(actions.len());
             for (position, action) in (steps..).zip(&*actions) {
-                if labels.wanted || !world.protocol.repeats_earlier_action(&state.actors, action) {
+                if labels.wanted || !world.protocol.shortcuts().repeats_earlier_action(&state.actors, action) {
                     world.step_into(state, action, after);
                     next.note_step(position, labels.number(|| world.protocol.labels(state, action, after)));
                     if let Some(forgetter) = forgetter {

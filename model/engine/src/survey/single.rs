@@ -1,4 +1,4 @@
-//! A configuration with one actor, whose state is a few words and which implements [`Protocol::successors`].
+//! A configuration with one actor, whose state is a few words and which implements [`Shortcuts::successors`].
 //!
 //! A whole block of states goes through each phase in turn. Neighbouring states are alike, so the processor predicts
 //! the branches of one phase better than those of all phases in a row.
@@ -6,6 +6,7 @@
 use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
 use crate::flags::PropertyFlags;
 use crate::protocol::Protocol;
+use crate::shortcuts::Shortcuts;
 use crate::world::{Action, ActionOf, World, WorldState};
 
 pub(super) struct Single<P: Protocol>(pub(super) World<P>);
@@ -62,7 +63,7 @@ impl<P: Protocol<ActorState: Copy>> Expand<P::ActorState> for Expander<'_, P> {
         let start = next.nodes.len();
         for local in locals {
             let before = next.nodes.len();
-            assert!(protocol.successors(local, &mut next.nodes), "the model lists its successors");
+            assert!(protocol.shortcuts().successors(local, &mut next.nodes), "the model lists its successors");
             next.counts.push(next.nodes.len() - before);
         }
         if labels.wanted {

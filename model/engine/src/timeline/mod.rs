@@ -4,6 +4,7 @@ mod changes;
 mod contrast;
 
 use self::changes::{changes, keep_removed};
+use crate::diagram::Diagram;
 use crate::protocol::{Catalogue, Protocol, Walk};
 use crate::repeat::Repetition;
 use crate::scene::{Event, Harm, Scene, Status, last_step};
@@ -104,7 +105,12 @@ impl Timeline {
     pub fn new<P: Protocol>(protocol: &P, walk: &Walk<P>) -> Self {
         let world = World::new(protocol.clone());
         let scenes: Vec<_> = (0..walk.len()).map(|step| protocol.scene(&walk[..=step])).collect();
-        let (lanes, first_actor) = lanes(protocol.lanes(), &scenes);
+        let diagram = protocol.diagram();
+        let mut of_actors = diagram.lanes();
+        if of_actors.is_empty() {
+            of_actors.extend((0..).zip(protocol.actors()).map(|(id, _)| protocol.actor_name(id)));
+        }
+        let (lanes, first_actor) = lanes(of_actors, &scenes);
         let lane = |of_actor: u8| first_actor + usize::from(of_actor);
         let mut timeline = Self { lanes, frames: Vec::new(), messages: Vec::new() };
         // Each envelope of the network with the index of its message. Of two equal ones, the older arrives first.
@@ -120,9 +126,9 @@ impl Timeline {
                 None => (frame.action, frame.is_skipped) = ("this step cannot happen".to_owned(), true),
                 Some(action @ Action::Timeout(id, timer)) => {
                     frame.action += protocol.describe_action(action).lines().next().unwrap_or_default();
-                    frame.lane = lane(protocol.lane_of_timer(*id, timer));
+                    frame.lane = lane(diagram.lane_of_timer(*id, timer));
                 }
-                Some(action @ (Action::Deliver(envelope) | Action::Drop(envelope))) if P::SHOWS_MESSAGES => {
+                Some(action @ (Action::Deliver(envelope) | Action::Drop(envelope))) if diagram.shows_messages() => {
                     let index = take(&mut in_flight, envelope).expect("only a message in flight arrives");
                     let message = &mut timeline.messages[index];
                     (message.ended, message.lost) = (Some(step), matches!(action, Action::Drop(_)));
@@ -132,12 +138,12 @@ impl Timeline {
                 Some(_) => {}
             }
             let mut earlier = std::mem::take(&mut in_flight);
-            let shown = if P::SHOWS_MESSAGES { &state.network[..] } else { &[] };
+            let shown = if diagram.shows_messages() { &state.network[..] } else { &[] };
             for envelope in shown {
                 let index = take(&mut earlier, envelope).unwrap_or_else(|| {
-                    let [src, dst] = [envelope.src, envelope.dst].map(|id| lane(protocol.lane(id, &envelope.msg)));
-                    let text = protocol.describe_sent(envelope.src, &envelope.msg);
+                    let [src, dst] = [envelope.src, envelope.dst].map(|id| lane(diagram.lane(id, &envelope.msg)));
                     let content = protocol.describe_message(&envelope.msg);
+                    let text = diagram.describe_sent(envelope.src, &envelope.msg).unwrap_or_else(|| content.clone());
                     timeline.messages.push(Message { src, dst, text, content, sent: step, ended: None, lost: false });
                     timeline.messages.len() - 1
                 });

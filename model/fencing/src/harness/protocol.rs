@@ -10,6 +10,7 @@ use crate::message::{Msg, Timer};
 use crate::producer::Producer;
 use crate::{Fencing, next, properties};
 use fencepost_engine::condition::Condition;
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
 use fencepost_engine::outcome::{self, Impact, violates};
@@ -156,6 +157,12 @@ impl Protocol for Fencing {
         display::scene::message(self, msg)
     }
 
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Diagram<Self> for Fencing {
     fn lanes(&self) -> Vec<String> {
         display::scene::lanes(self)
     }

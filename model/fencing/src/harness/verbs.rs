@@ -17,8 +17,14 @@ use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 
 type State = WorldState<Fencing>;
 
-pub(super) const VERBS: Verbs<Fencing> =
-    Verbs { name, obstacle, may_retry: |state| state.actors.broker.now.fail_overs > 0, unlimited, limit };
+pub(super) const VERBS: Verbs<Fencing> = Verbs {
+    name,
+    obstacle,
+    may_retry: |state| state.actors.broker.now.fail_overs > 0,
+    unlimited,
+    limit,
+    left_undone: |_, _| None,
+};
 const MEMBERS: [&str; 3] = ["a", "b", "c"];
 const PARTITIONS: [&str; 7] = ["t-0", "t-1", "t-2", "t-3", "u-0", "u-1", "u-2"];
 const FIRST_OF_U: u8 = 4;

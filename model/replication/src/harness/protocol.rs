@@ -10,6 +10,7 @@ use crate::labels::NAMES;
 use crate::message::{Msg, Timer};
 use crate::{Replication, next, properties};
 use fencepost_engine::condition::Condition;
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
 use fencepost_engine::outcome::{Impact, Role, Service, violates};
@@ -160,12 +161,18 @@ impl Protocol for Replication {
         display::text::actor(self, id)
     }
 
-    fn describe_sent(&self, src: u8, msg: &Msg) -> String {
-        display::messages::as_sent(self, src, msg).unwrap_or_else(|| display::messages::named(msg))
-            + &display::messages::circumstances(msg)
-    }
-
     fn describe_message(&self, msg: &Msg) -> String {
         display::messages::named(msg) + &display::messages::circumstances(msg)
+    }
+
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Diagram<Self> for Replication {
+    fn describe_sent(&self, src: u8, msg: &Msg) -> Option<String> {
+        let fields = display::messages::as_sent(self, src, msg).unwrap_or_else(|| display::messages::named(msg));
+        Some(fields + &display::messages::circumstances(msg))
     }
 }

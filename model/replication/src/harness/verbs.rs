@@ -16,7 +16,7 @@ use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
 type State = WorldState<Replication>;
 
 pub(in crate::harness) const VERBS: Verbs<Replication> =
-    Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
+    Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, left_undone: |_, _| None };
 const CONTROLLER: &str = "controller";
 const APPEND: By = Check("Partition#appendRecordsToLeader");
 const CANDIDATE: By = Check("PartitionChangeBuilder#isValidNewLeader");

@@ -2,7 +2,9 @@
 
 use std::fmt;
 
+use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
+use fencepost_engine::shortcuts::Shortcuts;
 use strum::VariantNames;
 
 use super::display;
@@ -45,13 +47,6 @@ impl Protocol for Tiering {
 
     fn timers(&self, cluster: &Cluster, _: u8, each: &mut dyn FnMut(Step)) {
         cluster.steps(self.setting()).iter().copied().for_each(each);
-    }
-
-    #[inline]
-    fn handle_in_place(&self, before: &Cluster, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
-        after.actors.take(self.setting(), step_of(action));
-        self.events.record(self, before, action, &after.actors);
-        true
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
@@ -125,15 +120,6 @@ impl Protocol for Tiering {
         "cluster".to_owned()
     }
 
-    fn lanes(&self) -> Vec<String> {
-        (0..self.setting().bounds.brokers).map(display::broker).collect()
-    }
-
-    /// The scene names the leader, which takes every step that has no broker of its own.
-    fn lane_of_timer(&self, _: u8, step: &Step) -> u8 {
-        step.broker().unwrap_or(0)
-    }
-
     fn scene(&self, walk: &Walk<Self>) -> Scene {
         display::scene(self.setting(), walk)
     }
@@ -145,5 +131,33 @@ impl Protocol for Tiering {
             return Some(Harm::new(text.to_owned()).mark_fact(display::broker(after.actors.leader), "role"));
         }
         display::harm(self.setting(), &walk.last()?.0.actors, property)
+    }
+
+    fn shortcuts(&self) -> &impl Shortcuts<Self> {
+        self
+    }
+
+    fn diagram(&self) -> &impl Diagram<Self> {
+        self
+    }
+}
+
+impl Shortcuts<Self> for Tiering {
+    #[inline]
+    fn step_in_place(&self, before: &Cluster, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        self.node.handle_in_place(&mut after.actors, step_of(action));
+        self.events.record(self, before, action, &after.actors);
+        true
+    }
+}
+
+impl Diagram<Self> for Tiering {
+    fn lanes(&self) -> Vec<String> {
+        (0..self.setting().bounds.brokers).map(display::broker).collect()
+    }
+
+    /// The scene names the leader, which takes every step that has no broker of its own.
+    fn lane_of_timer(&self, _: u8, step: &Step) -> u8 {
+        step.broker().unwrap_or(0)
     }
 }

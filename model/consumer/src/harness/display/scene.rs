@@ -9,7 +9,8 @@ use crate::log::{Kind, Log, Record, UNDEFINED};
 use crate::message::{Fetched, Msg, NOBODY, Timer};
 use crate::words::{broker, epoch, leader};
 use crate::{Consumer, Done};
-use fencepost_engine::protocol::{Protocol, Walk};
+use fencepost_engine::diagram::Diagram;
+use fencepost_engine::protocol::Walk;
 use fencepost_engine::scene::{Row, Scene, last_step};
 use fencepost_engine::world::{Action, ActionOf, Envelope};
 

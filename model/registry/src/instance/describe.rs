@@ -1,0 +1,70 @@
+//! Shows a path to people, for `show`, the pages and the explorer.
+
+use std::net::SocketAddr;
+
+use fencepost_engine::drawing::diagram;
+use fencepost_engine::path::{Indices, PathError};
+use fencepost_engine::protocol::Catalogue;
+use fencepost_engine::script::Script;
+use fencepost_engine::timeline::Timeline;
+use fencepost_engine::world::World;
+use stateright::Model;
+
+use super::Typed;
+
+pub trait Describe {
+    /// Describes each step of a path in one or two lines.
+    fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError>;
+    /// Returns the sequence diagram of a path as Mermaid text.
+    fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
+    /// A path with the picture of each state. Returns `None` if the path does not fit.
+    fn timeline(&self, path: &Indices) -> Option<Timeline>;
+    /// Repeats a path's actions in the fixed variant, if the protocol has one.
+    fn fixed_timeline(&self, path: &Indices) -> Option<Timeline>;
+    /// Repeats a script with the same step numbers.
+    fn repeated(&self, script: &Script) -> Timeline;
+    /// The actions that can follow a path, in the explorer's words and order.
+    fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError>;
+    /// Serves Stateright's explorer, and blocks while it runs.
+    fn serve(&self, address: SocketAddr);
+}
+
+impl<P: Catalogue> Describe for Typed<P> {
+    fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError> {
+        let (world, states) = self.walked(path)?;
+        let steps = states.windows(2).filter_map(|pair| {
+            let (before, action) = &pair[0];
+            Some(world.protocol.describe_step(before, action.as_ref()?, &pair[1].0))
+        });
+        Ok(steps.collect())
+    }
+
+    fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
+        let (world, states) = self.walked(path)?;
+        Ok(diagram::mermaid(&world.protocol, &states))
+    }
+
+    fn timeline(&self, path: &Indices) -> Option<Timeline> {
+        Some(Timeline::new(&self.0.protocol, &self.walked(path).ok()?.1))
+    }
+
+    fn fixed_timeline(&self, path: &Indices) -> Option<Timeline> {
+        Timeline::with_fix(&self.0.protocol, &self.walked(path).ok()?.1)
+    }
+
+    fn repeated(&self, script: &Script) -> Timeline {
+        Timeline::new(&self.0.protocol, &self.aligned(&self.world(), script))
+    }
+
+    fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError> {
+        let (world, mut actions) = (self.world(), Vec::new());
+        world.actions(&(self.1.compiled.walk)(&world, path)?[path.steps()].0, &mut actions);
+        Ok(actions.iter().map(|action| world.format_action(action)).collect())
+    }
+
+    fn serve(&self, address: SocketAddr) {
+        let mut world = World { draw: diagram::svg, ..self.observing_world() };
+        world.properties.truncate(self.0.protocol.properties().len());
+        (self.1.compiled.erased)(world).serve(address);
+    }
+}

@@ -1,0 +1,78 @@
+//! A configuration of any protocol, as the commands see it.
+
+mod claims;
+mod describe;
+mod paths;
+mod sampling;
+mod search;
+mod stories;
+mod typed;
+
+pub use self::claims::{Claims, Property};
+pub use self::describe::Describe;
+pub use self::paths::Paths;
+pub use self::sampling::Sampling;
+pub use self::search::Search;
+pub use self::stories::Stories;
+pub(crate) use self::typed::Typed;
+
+use std::any::Any;
+use std::sync::Arc;
+
+use fencepost_engine::protocol::{Tier, Walks};
+
+use crate::UnknownName;
+use crate::config::{Question, QuestionError, ResolvedConfig};
+use crate::traces::Exporter;
+
+/// A configuration of any protocol, with the protocol's type hidden. The commands reach a model only through this trait.
+///
+/// It has the configuration's identity, and each of its supertraits serves one kind of work. A path is the `Indices` of its
+/// actions in one configuration. A `Script` holds the actions themselves, and so can be repeated in another configuration of
+/// the same model. A property is given by its index in [`Claims::properties`].
+pub trait ModelInstance: Claims + Search + Sampling + Paths + Stories + Describe + Send + Sync {
+    /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
+    fn name(&self) -> &str;
+    /// Returns the name that selects a built-in model's variants, matrix, findings and other data. For a user's protocol,
+    /// that is [`OWN_MODEL`](crate::OWN_MODEL), even if it has a built-in one's name.
+    fn model(&self) -> &'static str;
+    /// Returns the size class, which decides if `check` runs it by default.
+    fn tier(&self) -> Tier;
+    /// Returns a one-line description of what the bounds are chosen to test.
+    fn reason(&self) -> &'static str;
+    /// Returns the random walks that replace an exhaustive search, if any.
+    fn walks(&self) -> Option<Walks>;
+    /// The exporter of a user's protocol. Those of the built-in models are in `fencepost-model`.
+    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>>;
+    /// Returns a copy of this configuration called `name`. It is checked by `walks`, or by an exhaustive search if that
+    /// is `None`.
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn ModelInstance>;
+    /// The same configuration under another name, with every property claimed in every state. `None` if the model keeps
+    /// its conditions.
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn ModelInstance>>;
+    /// The model with its rules and bounds.
+    fn protocol(&self) -> &dyn Any;
+    /// Changes the bounds of a protocol from another crate.
+    fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError>;
+}
+
+impl dyn ModelInstance + '_ {
+    /// The index of the property with this id or name. Letter case matters only between ids that differ in nothing else.
+    pub fn find_property(&self, text: &str) -> Result<usize, UnknownName> {
+        let known: Vec<_> =
+            self.properties().iter().map(|property| [property.id, self.property_name(property.id)]).collect();
+        let exact = known.iter().position(|names| names.contains(&text));
+        exact
+            .or_else(|| known.iter().position(|names| names.iter().any(|name| name.eq_ignore_ascii_case(text))))
+            .ok_or_else(|| UnknownName::new("property", text, known.iter().flatten().map(ToString::to_string)))
+    }
+
+    /// A property as people read it: `no-acked-record-lost (P1d)`.
+    pub fn property_title(&self, id: &str) -> String {
+        let property = self.properties().into_iter().find(|property| property.id == id);
+        match property.map(|property| self.property_name(property.id)) {
+            Some(name) if name != id => format!("{name} ({id})"),
+            _ => id.to_owned(),
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! The searches of a configuration.
+
+use std::sync::Arc;
+
+use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::comparison::Graph;
+use fencepost_engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
+use fencepost_engine::distributed::live::{Live, Stopped};
+use fencepost_engine::distributed::settle::{Explored, united};
+use fencepost_engine::goals::{AimError, Sought};
+use fencepost_engine::limits::{Limits, Observer, StopReason};
+use fencepost_engine::predicate::Wanted;
+use fencepost_engine::protocol::{Aim, Catalogue, Protocol};
+use fencepost_engine::runs::{Counted, Order, Shortest};
+use fencepost_engine::search::{Labels, Number, Visit};
+use fencepost_engine::state_space::StateSpace;
+use fencepost_engine::survey::{Request, SearchResult};
+use fencepost_engine::world::{World, WorldState};
+use fencepost_engine::{distributed, goals, search};
+use timely::worker::Worker;
+
+use super::{Claims, ModelInstance, Typed};
+
+/// The number of states that [`Search::identity`] hashes.
+const FIRST_STATES: usize = 300;
+
+pub trait Search {
+    /// Searches all states on `threads` threads, or takes the random walks, and checks every property.
+    fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted;
+    /// Finds the shortest path to a violation of the property with this index.
+    fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest;
+    /// Like [`Self::shortest`], but with Stateright's checker.
+    fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest;
+    /// Returns the state representation for fencepost's own breadth-first search. With `None`, a check uses
+    /// [`Self::count`] and [`Self::shortest`].
+    fn state_space(&self) -> Option<StateSpace>;
+    /// Collects the labels of the steps among the first `bound` states.
+    fn labels(&self, bound: usize, limits: &Limits) -> Labels;
+    /// Finds the shortest path to each of `aims`, which are property violations or steps with given coverage labels.
+    fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError>;
+    /// See `Registry::shortest_path`.
+    fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest;
+    /// After a search has panicked, looks for the steps that lead there.
+    fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion>;
+    /// All states, for a comparison with other rules. `None` if there are more than `most`.
+    fn graph(&self, most: usize) -> Option<Graph>;
+    /// True if a state that this configuration's search or walks reach has other successors in `other`, which has the same
+    /// model and bounds.
+    fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason>;
+    /// Runs one worker's share of a distributed search.
+    fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped>;
+    /// Returns a hash of the bounds, rules, properties and first encoded states.
+    ///
+    /// The processes of a distributed search compare it, to check that they have the same model.
+    fn identity(&self) -> u64;
+}
+
+impl<P: Catalogue> Search for Typed<P> {
+    fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted {
+        match self.0.walks {
+            Some(taken) => (self.1.compiled.count_on_walks)(&self.0.protocol, taken, limits, observer),
+            None => (self.1.compiled.count)(&self.0.protocol, order, threads, limits, observer),
+        }
+    }
+
+    fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
+        let Some(space) = self.state_space() else { return self.shortest_by_stateright(property, limits, observer) };
+        let enough = |survey: &SearchResult| survey.violation(property).is_some();
+        let request = Request { properties: 1 << property, enough: &enough, ..Request::new(limits, observer) };
+        space.survey(&request).shortest(property)
+    }
+
+    fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
+        let claim = &self.0.protocol.properties()[property];
+        match self.0.walks {
+            Some(taken) => (self.1.compiled.shortest_on_walks)(&self.0.protocol, taken, claim, limits, observer),
+            None => (self.1.compiled.shortest)(&self.0.protocol, claim, limits, observer),
+        }
+    }
+
+    fn state_space(&self) -> Option<StateSpace> {
+        self.0.walks.is_none().then(|| (self.1.compiled.with_walker)(self.space(), &self.0.protocol))
+    }
+
+    fn labels(&self, bound: usize, limits: &Limits) -> Labels {
+        let search = || search::labels_in(self.space(), self.label_names().len(), bound, limits);
+        // In a sampled configuration, this search takes steps that the walks never checked.
+        self.0.protocol.events().map_or_else(search, |events| events.unrecorded(search))
+    }
+
+    fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
+        goals::seek_in(self.space(), &self.0.protocol, aims, limits)
+    }
+
+    fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest {
+        (self.1.compiled.shortest_wanted)(&self.world(), limits, wanted)
+    }
+
+    fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion> {
+        (self.1.compiled.failed_assertion)(&self.world(), &self.0.name, limits)
+    }
+
+    fn graph(&self, most: usize) -> Option<Graph> {
+        (self.1.compiled.graph)(&self.0.protocol, most)
+    }
+
+    fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason> {
+        let other = other.protocol().downcast_ref().expect("both have the same model");
+        (self.1.compiled.differs)(&self.0.protocol, other, self.0.walks, limits)
+    }
+
+    fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
+        let world = self.observing_world();
+        let control = Arc::clone(&world.control);
+        let explored = distributed::explore(worker, (self.1.compiled.expander)(world), width, live, || {
+            control.ignored.get().cloned()
+        })?;
+        // Each process has recorded only the steps of its own workers.
+        if let Some(events) = self.0.protocol.events() {
+            events.add_bits(united(worker, events.bits(), live)?);
+        }
+        Ok(explored)
+    }
+
+    fn identity(&self) -> u64 {
+        struct First(Vec<u8>, Encoder);
+        impl<P: Protocol> Visit<P> for First {
+            fn state(&mut self, _: &World<P>, state: &WorldState<P>, _: Number) {
+                // Ignore an encoding error here, because the search itself reports it.
+                self.0.extend_from_slice(self.1.encode(state).unwrap_or_default());
+            }
+            fn done(&self) -> bool {
+                false
+            }
+        }
+        let ids = self.0.protocol.properties().iter().map(|claim| claim.id).collect::<Vec<_>>();
+        let mut first =
+            First(format!("{} {:?} {ids:?}", self.0.name, self.0.protocol).into_bytes(), Encoder::default());
+        search::search(&self.world(), FIRST_STATES, &Limits::default(), &mut first);
+        <u64 as Fingerprint>::of(&first.0)
+    }
+}
