@@ -30,7 +30,7 @@ Json = dict[str, Any]
 KNOWN = ("finding", "kafka_bug", "known_limit", "permitted")
 USUAL = ["causes", "printed", "saved"]
 WALKS = ":walks=300,1,60"
-BUGS = yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]
+BUGS = yaml.safe_load(Path("fixtures/bugs/history.yaml").read_text())["bugs"]
 # Values for the keys that have Kafka's names. The checker refuses those that a key does not have.
 SETTINGS = ["0", "1", "2", "3", "true", "false", "earliest", "latest", "read_committed", "compact,delete"]
 

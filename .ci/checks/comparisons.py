@@ -60,7 +60,7 @@ def ours(program: str, model: str) -> Iterator[Change]:
     listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
     costs = dict(re.findall(rf"^(?:harmful|released) {model}/\S+ (\S+) (.*)", listed, re.MULTILINE))
     fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
-    with_limits = {limit.get("with") for limit in read(f"model/data/causes/{model}.yaml")["limits"]}
+    with_limits = {limit.get("with") for limit in read(f"fixtures/bugs/limits/{model}.yaml")["limits"]}
     for rule in dict.fromkeys([*fixes, *costs]):
         design = designs.alone(program, model, rule)
         yield Change(rule, design, costs.get(rule), fixes.get(rule), rule in with_limits)

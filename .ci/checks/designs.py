@@ -118,7 +118,7 @@ def is_withdrawn(bug: Any) -> bool:
 
 def history(model: str) -> list[Any]:
     """Returns the bugs that Kafka has fixed, and that violate a property of the model."""
-    bugs = [bug for bug in read("fixtures/history.yaml")["bugs"] if bug["protocol"] == model and bug["fixed"]]
+    bugs = [bug for bug in read("fixtures/bugs/history.yaml")["bugs"] if bug["protocol"] == model and bug["fixed"]]
     bugs = [bug for bug in bugs if not is_withdrawn(bug)]
     return [bug for bug in bugs if "shown_by" in bug or bug.get("mutant") in mutants(model)]
 

@@ -16,7 +16,7 @@ import yaml
 
 def limits() -> Iterator[tuple[str, str, str]]:
     """The name, the model and the fix of each known limit that no finding stands for. The fix may be empty."""
-    for path in sorted(Path("model/data/causes").glob("*.yaml")):
+    for path in sorted(Path("fixtures/bugs/limits").glob("*.yaml")):
         for limit in yaml.safe_load(path.read_text())["limits"]:
             if "finding" not in limit:
                 words = re.findall(r"[^\W_]+", limit["cause"].lower())[:6]

@@ -4,7 +4,7 @@ A question is a registered configuration with another variant or a mutant, chang
 bounds. The keys come from `check --print-schema`, so a new key is covered without a change here. The first questions
 are each finding's configuration with its fix alone. The gate fails on a panic, a hang, an invalid trace, a trace that
 fails or is inconclusive on the reference, engines that differ, or a violation of a fixed variant that is neither a
-finding nor explained in model/data/causes.
+finding nor explained in fixtures/bugs/limits.
 
 With --target, it instead replays random paths of a release's models on that driver, and on the reference. Half of the
 keys, or all of them, get a uniform value of their range. Every path must be exported, and must pass on both.

@@ -80,7 +80,7 @@ def rules_of(program: str, model: str, variant: str) -> dict[str, str]:
 
 def changes(program: str, model: str) -> Iterator[Change]:
     kafka, fixed = rules_of(program, model, KAFKA), rules_of(program, model, FIXED)
-    mutants, limits = designs.mutants(model), read(f"model/data/causes/{model}.yaml")["limits"]
+    mutants, limits = designs.mutants(model), read(f"fixtures/bugs/limits/{model}.yaml")["limits"]
     fixes = {"=".join(finding["rule"]) for finding in designs.findings(model).values() if "rule" in finding}
     fixes |= {limit["fix"] for limit in limits if "fix" in limit}
     rejected = {path["about"] for path in read(f"model/data/hunt/paths/{model}.yaml") if "=" in path["about"]}

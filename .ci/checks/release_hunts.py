@@ -1,4 +1,4 @@
-"""Hunts each release at which a model changes. A new cause there means that `fixtures/history.yaml` lacks a bug.
+"""Hunts each release at which a model changes. A new cause there means that `fixtures/bugs/history.yaml` lacks a bug.
 
 A hunt must also name no bug outside its releases.
 """
@@ -19,7 +19,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=0)
     args = designs.arguments(parser)
     flags = [f"--seed={args.seed}", "--effort=1", "--fail-on=new", "--until=new"]
-    history, has_failed = read("fixtures/history.yaml"), False
+    history, has_failed = read("fixtures/bugs/history.yaml"), False
     for model in args.models:
         rows = [row for row in history["bugs"] + history["changes"] if row["protocol"] == model]
         rows += [row for row in history["features"] if model in row.get("without", {})]

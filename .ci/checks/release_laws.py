@@ -27,7 +27,7 @@ import yaml
 from designs import is_withdrawn
 from models import model_names
 
-HISTORY = yaml.safe_load(Path("fixtures/history.yaml").read_text())
+HISTORY = yaml.safe_load(Path("fixtures/bugs/history.yaml").read_text())
 UNTRACED = {line.split()[0] for line in Path("model/data/untraced.txt").read_text().splitlines()}
 SCHEMAS = {one["title"]: one["properties"] for one in json.loads(Path("model/config.schema.json").read_text())["anyOf"]}
 

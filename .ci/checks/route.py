@@ -15,13 +15,13 @@ import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Any
 
 import exported
 import yaml
 from designs import is_withdrawn
 
 INDEX = Path("conformance/bugs/index.json")
-LIMITS = Path("conformance/bugs/limits.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/data/untraced.txt")
 # A name can select hundreds of traces, so without --search only these bugs are exported and replayed by name.
@@ -43,32 +43,26 @@ class Bug:
     is_withdrawn: bool = False
     # The other fields are empty for a bug in Kafka's history.
     is_finding: bool = False
-    aliases: list[str] = field(default_factory=list)
     properties: list[str] = field(default_factory=list)
     rule: list[str] = field(default_factory=list)
     traces: list[str] = field(default_factory=list)
-    # The keys of its data file from which the replayer builds its fix.
-    facts: dict[str, object] = field(default_factory=dict)
 
 
 def known_bugs() -> Iterator[Bug]:
-    for entry in yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]:
+    for entry in yaml.safe_load(Path("fixtures/bugs/history.yaml").read_text())["bugs"]:
         tickets = entry.get("names", []) if entry["id"].startswith("KIP-") else []
         releases = [entry["since"], *entry.get("fixed", [])[-1:]]
         fixed = FIXED.get(entry["protocol"], "fixed")
         yield Bug(entry["id"], releases=releases, tickets=tickets, fixed=fixed, is_withdrawn=is_withdrawn(entry))
     for path in sorted(Path("fixtures/bugs/findings").glob("*.json")):
         keys = json.loads(path.read_text())
-        aliases = sorted({keys[key] for key in ("alias", "jira", "demo", "patch") if key in keys} - {path.stem})
         traces = [trace for kind, *ids in keys.get("reproduce", []) if kind == "trace" for trace in ids]
         yield Bug(
             path.stem,
             is_finding=True,
-            aliases=aliases,
             properties=keys["properties"] if "configuration" in keys else [],
             rule=keys.get("rule", []),
             traces=traces,
-            facts={key: keys.get(key) for key in ("protocol", "rule", "features", "since", "fixed_in")},
         )
 
 
@@ -86,7 +80,7 @@ class Route:
         self.bin_dir, self.pages = bin_dir, pages
         self.generated = [header_of(path.read_text()) for path in sorted(Path("fixtures").glob("generated/**/*.yaml"))]
         self.untraced = {line.split()[0] for line in UNTRACED.read_text().splitlines() if not line.startswith("#")}
-        self.index: dict[str, dict[str, object]] = {}
+        self.index: dict[str, dict[str, Any]] = {}
         self.exported: list[str] = []
 
     def run(self, program: str, *arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
@@ -94,7 +88,7 @@ class Route:
         return subprocess.run(command, input=given, capture_output=True, text=True, check=False)
 
     def problems(self, bug: Bug) -> Iterator[str]:
-        self.index[bug.name] = {"aliases": bug.aliases, **bug.facts, "traces": bug.traces}
+        self.index[bug.name] = {"traces": bug.traces}
         shown = self.run("model", "show", bug.name.swapcase(), "--format", "yaml")
         if "no model has stored steps" in shown.stderr:
             if bug.properties or bug.name in self.untraced:
@@ -165,12 +159,15 @@ class Route:
         releases = ["--variant", bug.releases[0], "--compatible-with", bug.releases[-1]]
         return self.run("conformance", "replay", *ids, *releases).returncode == 0
 
-    def files(self) -> dict[Path, str]:
-        entries = ((name, {key: value for key, value in entry.items() if value}) for name, entry in self.index.items())
-        lines = ",\n".join(f'  "{name}": {json.dumps(entry)}' for name, entry in entries)
-        fixes = ((name, [model, *fix.split("=")]) for name, model, fix in exported.limits() if fix.count("=") == 1)
-        limits = ",\n".join(f'  "{name}": {json.dumps(fix)}' for name, fix in fixes)
-        return {INDEX: f"{{\n{lines}\n}}\n", LIMITS: f"{{\n{limits}\n}}\n", EXPORTED: "---\n".join(self.exported)}
+    def files(self, bugs: list[Bug]) -> dict[Path, str]:
+        """The index leaves out the traces that a finding's own file names."""
+        lines = []
+        for bug in bugs:
+            entry = self.index[bug.name]
+            entry = entry | {"traces": [trace for trace in entry["traces"] if trace not in bug.traces]}
+            if own := {key: value for key, value in entry.items() if value}:
+                lines.append(f'  "{bug.name}": {json.dumps(own)}')
+        return {INDEX: "{\n" + ",\n".join(lines) + "\n}\n", EXPORTED: "---\n".join(self.exported)}
 
     def problems_of_releases(self, bug: Bug) -> Iterator[str]:
         """`replay NAME` must fail on a release with the bug, and pass with its fix, whatever other bugs remain."""
@@ -221,7 +218,7 @@ def main() -> int:
             limits = [Bug(name) for name, _, _ in exported.limits()]
             replayed = replayed + (limits if args.search else limits[SAMPLE])
             problems += [problem for bug in replayed for problem in route.problems_of_export(bug)]
-    for path, text in route.files().items():
+    for path, text in route.files(bugs).items():
         if path.read_text() == text:
             continue
         if args.bless:

@@ -2,7 +2,7 @@
 
 Without options, it holds on the reference as the fixed variant, as the newest Kafka release, and with the bug. Options
 such as `--target COMMAND` or `--bootstrap ADDRESS` go to the replayer, and the law is then tested on that target.
-On the reference, the KIPs' twins must also catch the mutants in `same_mistake` of `fixtures/history.yaml`.
+On the reference, the KIPs' twins must also catch the mutants in `same_mistake` of `fixtures/bugs/history.yaml`.
 """
 
 import argparse
@@ -65,7 +65,7 @@ def problems_on_reference(bin_dir: Path, twins: list[Twin], counts: Counter[str]
 def escaped_mutants(bin_dir: Path, folder: Path, counts: Counter[str]) -> Iterator[str]:
     twins = [twin.read_text() for twin in folder.glob("*/bugs/*-twin.yaml") if re.search(r"KIP-\d", twin.read_text())]
     planted = folder / "planted.yaml"
-    for bug in yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]:
+    for bug in yaml.safe_load(Path("fixtures/bugs/history.yaml").read_text())["bugs"]:
         for protocol, mutant in ((key, one) for key, mutants in bug.get("same_mistake", {}).items() for one in mutants):
             for text in (twin for twin in twins if f"\nprotocol: {protocol}\n" in twin):
                 planted.write_text(

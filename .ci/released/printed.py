@@ -20,7 +20,7 @@ SEPARATOR = "---\n"
 
 def designs() -> Iterator[str]:
     """Yields each variant in the matrix, and each Kafka release at which a model gains or loses a bug."""
-    [history] = documents(Path("fixtures/history.yaml"))
+    [history] = documents(Path("fixtures/bugs/history.yaml"))
     for model in sorted(plan.stem for plan in Path("model").glob("**/hunt/*.yaml")):
         bugs = [bug for bug in history["bugs"] if bug["protocol"] == model]
         variants = re.findall(rf"configuration: {model}/([^/+\s]+)", Path(f"model/matrix/{model}.yaml").read_text())

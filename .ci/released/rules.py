@@ -121,7 +121,7 @@ def pins_of(program: Path, protocol: str, values: list[str]) -> Iterator[tuple[s
 
 def pins_of_fixed_bugs(program: Path) -> Iterator[tuple[str, Result]]:
     """A release's name has a rule for each bug that Kafka fixed later. Each is pinned on the bounds that show it."""
-    [history] = documents(Path("fixtures/history.yaml"))
+    [history] = documents(Path("fixtures/bugs/history.yaml"))
     releases = sorted({release for bug in history["bugs"] for release in [bug["since"], *bug["fixed"]]}, reverse=True)
     for bug in history["bugs"]:
         if "mutant" in bug and "shown_by" in bug:

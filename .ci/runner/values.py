@@ -13,7 +13,7 @@ import yaml
 SCENARIOS = Path("conformance/evidence/demos")
 FIXES = Path("conformance/evidence/patches")
 FINDINGS = Path("fixtures/bugs/findings")
-HISTORY = Path("fixtures/history.yaml")
+HISTORY = Path("fixtures/bugs/history.yaml")
 CORRECTED = Path(".ci/released/corrected.txt")
 
 
@@ -78,7 +78,7 @@ def property_tests() -> Iterator[Value]:
 
 
 LISTS: dict[str, Callable[[], Iterator[Value]]] = {
-    "models": lambda: (Value(file.stem) for file in sorted(Path("model/data/causes").glob("*.yaml"))),
+    "models": lambda: (Value(file.stem) for file in sorted(Path("fixtures/bugs/limits").glob("*.yaml"))),
     # The script starts no ZooKeeper, which Kafka 2 needs.
     "replayed_releases": lambda: (Value(one) for one in read(HISTORY)["replayed"] if not one.startswith("2.")),
     "older_releases": lambda: map(Value, re.findall(r"(?m)^\[(\w+)\]$", CORRECTED.read_text(encoding="utf-8"))[:-1]),

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::Bug;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
 use serde::Deserialize;
 
 /// What a finding's demo showed on one release.
@@ -58,7 +58,7 @@ pub(crate) fn runs_of_fixed(bug: &Bug) -> Vec<(String, DemoResult)> {
     static RECORDED: LazyLock<BTreeMap<String, Recorded>> = LazyLock::new(|| {
         serde_json::from_str(include_str!("../data/results/releases.json")).expect("the results are valid")
     });
-    let steps = RECORDED.get(&bug.id).into_iter().flat_map(|recorded| &recorded.runs);
+    let steps = RECORDED.get(bug.name).into_iter().flat_map(|recorded| &recorded.runs);
     let demos = bug.demo.iter().flat_map(|demo| runs(demo)).map(|(ran, run)| (ran.to_string(), run.bug));
     steps.map(|run| (run.release.clone(), run.bug)).chain(demos).collect()
 }

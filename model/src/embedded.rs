@@ -20,8 +20,6 @@ pub(crate) struct Model {
     pub(crate) plan: &'static str,
     /// The counterexamples that `hunt` replays besides those of the findings, as YAML.
     pub(crate) paths: &'static str,
-    /// The known violations without a finding, as YAML.
-    pub(crate) limits: &'static str,
     /// Its line in `--help`.
     pub(crate) summary: &'static str,
     /// Its name within a sentence.
@@ -69,7 +67,6 @@ macro_rules! model {
             files: files!($name),
             plan: include_str!(concat!("../data/hunt/", $name, ".yaml")),
             paths: include_str!(concat!("../data/hunt/paths/", $name, ".yaml")),
-            limits: include_str!(concat!("../data/causes/", $name, ".yaml")),
             summary: $summary,
             subject: $subject,
             off_if: &$off_if,

@@ -26,7 +26,7 @@ import yaml
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 RESULTS = ROOT / "model/data/results/demos.json"
-RELEASES = yaml.safe_load((ROOT / "fixtures/history.yaml").read_text(encoding="utf-8"))["surveyed"]
+RELEASES = yaml.safe_load((ROOT / "fixtures/bugs/history.yaml").read_text(encoding="utf-8"))["surveyed"]
 # A run without the bug may have missed a race or a time limit, so it is repeated.
 ATTEMPTS = 2
 # Up to this many runs on a release, each compiles its own scenario.
@@ -49,7 +49,7 @@ def subjects() -> dict[str, Keys]:
     """Return the findings that have a demo, and by their demo's name the bugs that Kafka has fixed."""
     files = sorted((ROOT / "fixtures/bugs/findings").glob("*.json"))
     findings = {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in files}
-    fixed = {bug["demo"]: bug for bug in read_yaml(ROOT / "fixtures/history.yaml")["bugs"] if "demo" in bug}
+    fixed = {bug["demo"]: bug for bug in read_yaml(ROOT / "fixtures/bugs/history.yaml")["bugs"] if "demo" in bug}
     return {name: finding for name, finding in findings.items() if "demo" in finding} | fixed
 
 
@@ -80,7 +80,7 @@ def unexplained(results: dict[str, Keys]) -> list[str]:
 def has_features(finding: Keys, release: str) -> bool:
     if "fixed" in finding:
         return numbers(finding["since"]) <= numbers(release)
-    since = {feature["id"]: feature["since"] for feature in read_yaml(ROOT / "fixtures/history.yaml")["features"]}
+    since = {feature["id"]: feature["since"] for feature in read_yaml(ROOT / "fixtures/bugs/history.yaml")["features"]}
     return all(numbers(since[feature]) <= numbers(release) for feature in finding.get("features", []))
 
 

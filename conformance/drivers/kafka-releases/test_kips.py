@@ -56,7 +56,7 @@ class KipsTest(unittest.TestCase):
         )
 
     def test_the_newer_release_is_the_first_with_the_fix_in_the_history(self):
-        history = yaml.safe_load((ROOT / "fixtures/history.yaml").read_text(encoding="utf-8"))
+        history = yaml.safe_load((ROOT / "fixtures/bugs/history.yaml").read_text(encoding="utf-8"))
         bugs = {bug["id"]: bug for bug in history["bugs"]}
         for case in CASES:
             first = bugs[case.bug]["fixed"][0]

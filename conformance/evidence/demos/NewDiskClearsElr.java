@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * On Kafka 4.0 to 4.2, the last leader's report of its new disk clears the ELR, and it is elected with an empty log (PR-20716 in
- * fixtures/history.yaml). In the control, the last leader keeps its disk.
+ * fixtures/bugs/history.yaml). In the control, the last leader keeps its disk.
  */
 public final class NewDiskClearsElr extends Scenario {
     @Override

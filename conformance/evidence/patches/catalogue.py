@@ -47,7 +47,7 @@ def answer(query: str, wanted: str = "") -> list[str]:
         # Only this query needs the library, and a demo runs without it.
         import yaml
 
-        history = yaml.safe_load((FOLDER.parents[2] / "fixtures/history.yaml").read_text(encoding="utf-8"))
+        history = yaml.safe_load((FOLDER.parents[2] / "fixtures/bugs/history.yaml").read_text(encoding="utf-8"))
         return [bug.get("demo", "") for bug in history["bugs"] if bug["id"].replace(" ", "-") == wanted.upper()]
     sys.exit(__doc__)
 

@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::counted;
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 use fencepost_run::UNFINISHED;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
@@ -169,5 +169,5 @@ impl Assessment {
 }
 
 fn is_about(kip: &KipResult, result: &TraceResult) -> bool {
-    Fix::named(fixes(), kip.name).iter().any(|fix| protocol_of(fix) == result.protocol)
+    Bug::among(fixes(), kip.name).iter().any(|fix| protocol_of(fix) == result.protocol)
 }

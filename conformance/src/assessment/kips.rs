@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Protocol, TraceId};
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
@@ -105,7 +105,7 @@ fn of_bugs(name: &str, bugs: &[BugResult]) -> Option<Evidence> {
 
 /// The lines of `fuzz`, which replays no trace: one for each KIP of these protocols.
 pub(crate) fn judge_histories(protocols: &[Protocol], judged: &[Judged]) -> Vec<KipResult> {
-    let applies = |kip: &&str| Fix::named(fixes(), kip).iter().any(|fix| protocols.contains(&protocol_of(fix)));
+    let applies = |kip: &&str| Bug::among(fixes(), kip).iter().any(|fix| protocols.contains(&protocol_of(fix)));
     let mut kips: Vec<_> = (KIPS.into_iter().map(|(name, _)| name).filter(applies))
         .map(|name| KipResult::decide(name, of_histories(name, judged), Vec::new()))
         .collect();
@@ -122,8 +122,8 @@ impl Request<'_> {
         judged: &[Judged],
     ) -> Vec<KipResult> {
         let judge = |(name, promise): (&'static str, Option<Promise>)| {
-            let own = Fix::named(fixes(), name);
-            let known = |fix: &Fix| named.iter().find(|bug| bug.name == fix.name).cloned();
+            let own = Bug::among(fixes(), name);
+            let known = |fix: &Bug| named.iter().find(|bug| bug.name == fix.name).cloned();
             let bugs: Vec<_> =
                 own.iter().filter_map(|fix| known(fix).or_else(|| self.judge(fix, observed).ok())).collect();
             let mut evidence = Vec::from_iter(self.of_traces(name, &own, &bugs));
@@ -142,7 +142,7 @@ impl Request<'_> {
     }
 
     /// `None` if the KIP belongs to none of the run's protocols.
-    fn of_traces(&self, name: &str, own: &[&Fix], bugs: &[BugResult]) -> Option<Evidence> {
+    fn of_traces(&self, name: &str, own: &[&Bug], bugs: &[BugResult]) -> Option<Evidence> {
         let Some((weight, mut reason)) = of_bugs(name, bugs) else {
             // A broker has every protocol, although its address does not show them all.
             let reason = self.why_left_out(own[0]).filter(|_| self.view.is_broker && self.protocols.is_empty())?;
@@ -158,7 +158,7 @@ impl Request<'_> {
     }
 
     /// The error says why the bug does not concern this run.
-    pub(crate) fn judge(&self, fix: &'static Fix, observed: &[Observed<'_>]) -> Result<BugResult, String> {
+    pub(crate) fn judge(&self, fix: &'static Bug, observed: &[Observed<'_>]) -> Result<BugResult, String> {
         let is_rerecorded = self.view.release.is_some() || self.bugs.get(fix.name) == Some(&true);
         let follows_traces = self.view.variant.is_none() && !self.view.hello.variants.is_empty();
         // A correct target fails a trace that expects a bug, unless it is set to that trace's variant.
@@ -188,7 +188,7 @@ impl Request<'_> {
                 format!("the selected traces fit the bug, and `replay {}` runs all that test it", fix.name)
             }
             // Bugs can share a rule, and a release from before a finding can have only the others.
-            Presence::Present if fix.bug.is_none() && lacks_own_outcome(fix, &own, &traces) => {
+            Presence::Present if fix.as_past().is_none() && lacks_own_outcome(fix, &own, &traces) => {
                 result = Presence::Undecided;
                 format!("the target lacks its fix, but does not show it in its own trace; see {shown}")
             }
@@ -207,12 +207,12 @@ impl Request<'_> {
     }
 
     /// True if the arguments may have selected only some of the bug's traces.
-    fn is_partial(&self, fix: &Fix) -> bool {
+    fn is_partial(&self, fix: &Bug) -> bool {
         self.names_traces && !self.bugs.contains_key(fix.name)
     }
 
     /// Says what would test a bug that no trace has exercised.
-    fn advice(&self, fix: &Fix, controls: &Controls<'_>, traces: &[&Observed<'_>]) -> String {
+    fn advice(&self, fix: &Bug, controls: &Controls<'_>, traces: &[&Observed<'_>]) -> String {
         if self.is_partial(fix) {
             return format!("`replay {}` selects the traces that test it", fix.name);
         }
@@ -239,7 +239,7 @@ impl Request<'_> {
         })
     }
 
-    fn why_left_out(&self, fix: &Fix) -> Option<String> {
+    fn why_left_out(&self, fix: &Bug) -> Option<String> {
         let protocol = protocol_of(fix);
         if !self.protocols.is_empty() && !self.protocols.contains(&protocol) {
             Some(format!("--protocol leaves out {protocol}"))
@@ -254,7 +254,7 @@ impl Request<'_> {
 }
 
 /// True if the target has played the bug's own traces, and none of them is among those that have `shown` the bug.
-fn lacks_own_outcome(fix: &Fix, played: &[&Observed<'_>], shown: &[TraceId]) -> bool {
+fn lacks_own_outcome(fix: &Bug, played: &[&Observed<'_>], shown: &[TraceId]) -> bool {
     played.iter().any(|it| it.replay.verdict.was_compared() && is_own_trace(fix, it.id().as_str()))
         && !shown.iter().any(|id| is_own_trace(fix, id.as_str()))
 }

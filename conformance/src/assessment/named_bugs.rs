@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Document, TraceId};
 
 use super::Assessment;
@@ -20,7 +20,7 @@ use crate::replay::verdict::Verdict;
 
 /// What an exported twin has shown of its bug.
 pub(crate) struct TwinResult {
-    pub(crate) fix: &'static Fix,
+    pub(crate) fix: &'static Bug,
     pub(crate) bug: BugResult,
     /// True if the run must not pass unless another test decides the bug.
     pub(crate) is_open: bool,
@@ -77,7 +77,7 @@ impl Assessment {
         traces: &[Document],
         request: &Request<'_>,
         twins: Vec<TwinResult>,
-        by_histories: &[(&'static Fix, &BugTest)],
+        by_histories: &[(&'static Bug, &BugTest)],
     ) {
         // The controls take seconds, so an interrupted run has none.
         if self.run.interrupted {
@@ -117,7 +117,7 @@ impl Assessment {
                 None => best.push(bug),
             }
         }
-        for fix in fixes().iter().filter(|fix| fix.bug.is_some_and(|bug| bug.overstated)) {
+        for fix in fixes().iter().filter(|fix| fix.overstated) {
             if best.iter().any(|bug| bug.name == fix.name && bug.result == Presence::Absent) {
                 let name = fix.name;
                 self.notes
@@ -132,7 +132,7 @@ impl Assessment {
             fingerprint.keep_equal(&observed, request.view);
             // A release's name would suggest that the target also has those of its KIPs that were not tested.
             let untested = self.diagnosis.kips.iter().filter(|kip| kip.result == KipStatus::NotTested);
-            let mut untested = untested.flat_map(|kip| Fix::named(fixes(), kip.name));
+            let mut untested = untested.flat_map(|kip| Bug::among(fixes(), kip.name));
             if request.bugs.is_empty() && untested.all(|fix| protocol_of(fix) != fingerprint.protocol) {
                 self.notes.extend(fingerprint.likeness(&observed, request.view));
             }
@@ -190,7 +190,7 @@ impl Assessment {
                 [] => continue,
                 [fix] => fix.name,
                 [first, ..] => {
-                    first.aliases.iter().copied().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name)
+                    first.other_names().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name)
                 }
             };
             // A trace that another argument has selected too has the worse of two verdicts.

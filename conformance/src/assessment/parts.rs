@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::consumer::CONSUMER;
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Document, compaction, fencing, replication};
 
 use super::promises::Judged;
@@ -111,7 +111,7 @@ pub(super) fn untested(kip: &str, view: View<'_>, observed: &[Observed<'_>], jud
         "KIP-1251" => KIP_1251,
         _ => unreachable!("{kip} has no parts"),
     };
-    let own: BTreeSet<_> = Fix::named(fixes(), kip).into_iter().flat_map(ids_of).collect();
+    let own: BTreeSet<_> = Bug::among(fixes(), kip).into_iter().flat_map(ids_of).collect();
     let passed = || observed.iter().filter(|it| it.is_pass());
     let has = |judged: &Judged, part: &Part| {
         !part.situations.is_empty() && part.situations.iter().all(|it| judged.situations.contains_key(it))

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Mutex;
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Document, Protocol, TraceId, corpus};
 
 use crate::assessment::named_bugs::TwinResult;
@@ -60,7 +60,7 @@ impl Judge<'_> {
     }
 
     /// Call this for each trace before any is judged. Returns the bug whose regression test the trace is.
-    pub(super) fn announce(&self, trace: &Document) -> Option<&'static Fix> {
+    pub(super) fn announce(&self, trace: &Document) -> Option<&'static Bug> {
         let (twins, (fix, counterexample)) = self.twins.as_ref().zip(tested_by(trace.header()))?;
         lock(&twins.counterexamples).extend((!self.plays_own_designs()).then(|| counterexample.clone()));
         Some(fix)

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use fencepost_fixtures::TraceId;
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use strum::Display;

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use fencepost_conformance::testing::failing_traces;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 
 use crate::sandbox::Sandbox;
 
@@ -64,20 +65,20 @@ fn a_bug_without_a_trace_says_what_exists() {
 
 #[test]
 fn the_reference_agrees_with_the_history_or_cannot_tell() {
-    agree_with_history(release_table().bugs.iter().skip(5).step_by(9));
+    agree_with_history(Bug::past().skip(5).step_by(9));
 }
 
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_reference_agrees_with_the_whole_history_or_cannot_tell() {
-    agree_with_history(release_table().bugs.iter());
+    agree_with_history(Bug::past());
 }
 
 fn agree_with_history(bugs: impl Iterator<Item = &'static Bug>) {
     for bug in bugs {
-        for release in bug.fixed.iter().chain([&bug.since]) {
+        for release in bug.fixed_in.iter().chain([&bug.since]) {
             // A KIP can also select the bug of another protocol.
-            let name = bug.names.iter().find(|name| name.starts_with("KAFKA")).unwrap_or(&bug.id);
+            let name = bug.names.iter().find(|name| name.starts_with("KAFKA")).unwrap_or(&bug.name);
             let (command, right) =
                 (format!("fencepost-conformance replay '{name}' --variant {release}"), u8::from(bug.affects(*release)));
             Sandbox::new().run(&format!("{command}; case $? in {right}|2) ;; *) exit 1;; esac"), 0);
@@ -96,7 +97,7 @@ fn a_bug_does_not_pass_by_the_traces_of_another_that_once_had_its_id() {
 
 #[test]
 fn a_withdrawn_mutant_is_in_no_release_and_keeps_its_traces() {
-    for Bug { id, since, .. } in release_table().bugs.iter().filter(|bug| bug.is_withdrawn()) {
+    for Bug { name: id, since, .. } in Bug::past().filter(|bug| bug.is_withdrawn()) {
         replay(&format!("{id} --variant {since}"), 2);
     }
     let planted = replay("KAFKA-8335 --variant 2.2.0 --rule KAFKA-8335=undone", 1);

@@ -1,10 +1,12 @@
-//! Every rule in which the reference tells two Kafka releases apart has a row in `fixtures/history.yaml`.
+//! Every rule in which the reference tells two Kafka releases apart has a row in `fixtures/bugs/history.yaml`.
 
 use std::fmt::Debug;
 
 use fencepost_fixtures::trace::Protocol;
-use fencepost_fixtures::variants::design::{Family, Variant};
-use fencepost_fixtures::variants::{KafkaRelease, reference};
+use fencepost_bugs::design::{Family};
+use fencepost_fixtures::variants::values::{Variant};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_fixtures::variants::{reference};
 use fencepost_reference::{coordinator, storage};
 
 /// Asserts that the history explains each field that changes from one release to the next. Returns their number.

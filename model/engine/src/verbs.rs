@@ -3,7 +3,6 @@
 //! Only a named check in Kafka's code or a contradiction within the story lets a report say "cannot happen". The good
 //! behaviour of a modelled client is neither, and nor is an event that the model lacks.
 
-use fencepost_fixtures::variants::KafkaRelease;
 use smallvec::SmallVec;
 
 use super::protocol::Protocol;
@@ -148,12 +147,6 @@ pub struct Since {
     pub before: &'static str,
 }
 
-impl Since {
-    pub(super) fn is_after(self, release: Option<KafkaRelease>) -> bool {
-        release.is_some_and(|release| release < KafkaRelease::named(self.release).expect("a known release"))
-    }
-}
-
 /// Why a step does not happen in a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Obstacle {
@@ -194,9 +187,9 @@ impl Obstacle {
         Self { depends_on_deviation: true, ..self }
     }
 
-    pub(super) fn in_release(self, release: Option<KafkaRelease>, deviation: Option<Since>) -> Self {
+    pub(super) fn in_release(self, is_before: &dyn Fn(&str) -> bool, deviation: Option<Since>) -> Self {
         let mut reasons = self.since.into_iter().chain(deviation.filter(|_| self.depends_on_deviation));
-        let Some(Since { release: first, before }) = reasons.find(|since| since.is_after(release)) else { return self };
+        let Some(Since { release: first, before }) = reasons.find(|since| is_before(since.release)) else { return self };
         let reason = self.reason.split_once("; see ").map_or(&*self.reason, |(reason, _)| reason);
         Self::new(By::Limit, &format!("{reason} in the model, but before Kafka {first}, {before}"))
     }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 
 use super::config::QuestionError;
 use super::{UnknownName, release};
@@ -17,7 +17,7 @@ pub(super) fn apply_bounds(
 ) -> Result<(), QuestionError> {
     for (name, value) in changes {
         let Some(key) = keys.iter_mut().find(|key| key.about.is_named(name)) else {
-            let is_rule = rules.iter().any(|key| key.is_named(name)) || !Fix::named(release::fixes(), name).is_empty();
+            let is_rule = rules.iter().any(|key| key.is_named(name)) || !Bug::among(Bug::of_kafka(), name).is_empty();
             let text =
                 if is_rule { format!("`{name}` is a rule; use --rule") } else { unknown("bound", name, keys, base) };
             return Err(QuestionError::Invalid(text));

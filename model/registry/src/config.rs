@@ -7,7 +7,8 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 pub use fencepost_fixtures::program::key_and_value;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::Bug;
+use fencepost_bugs::history::{release_table};
 use serde_json::Value;
 
 use super::changes::{about, append_changes, apply_bounds};
@@ -303,7 +304,7 @@ fn full_name(question: &Question, naming: &Naming, bounds: &[About]) -> String {
 
 /// The bug that the question's bounds bring back into one of Kafka's designs. Errors in them are left to [`configure`].
 fn returned<P: Tunable>(question: &Question, tables: &Tables<P>, origin: &Origin<P>) -> Option<Returned> {
-    let switches = release_table().bugs.iter().filter_map(|bug| bug.returns_without.as_ref());
+    let switches = Bug::past().filter_map(|bug| bug.returns_without.as_ref());
     let mut keys = switches.filter_map(|[switch, _]| origin.described.iter().find(|key| key.name == *switch));
     let has_switch = keys.any(|key| question.bounds.iter().any(|(name, _)| key.is_named(name)));
     if !has_switch || tables.variants[origin.variant].kafka.is_empty() {

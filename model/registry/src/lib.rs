@@ -5,7 +5,6 @@
 
 mod changes;
 pub mod config;
-pub mod findings;
 mod instance;
 pub mod names;
 mod origin;
@@ -16,6 +15,7 @@ mod rule_set;
 pub mod shipped;
 mod shorthand;
 mod tables;
+pub mod terms;
 pub mod traces;
 
 use std::sync::Arc;

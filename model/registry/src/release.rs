@@ -3,24 +3,17 @@
 
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::design::{Design, Family, Fix, PRESENT};
-pub use fencepost_fixtures::variants::design::{FIXED, closest};
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::design::{Design, Family, PRESENT};
+use fencepost_bugs::{Bug};
+pub use fencepost_bugs::design::{FIXED, closest};
+use fencepost_bugs::history::{release_table};
 
 use super::GENERAL;
 use super::config::Question;
 use super::shipped::Shipped;
-use crate::findings::{Finding, terms};
+use crate::{terms};
 use fencepost_engine::keys::{About, Key, text};
-
-/// The fixes of the findings, and those of Kafka's history.
-#[must_use]
-pub fn fixes() -> &'static [Fix] {
-    static FIXES: LazyLock<Vec<Fix>> =
-        LazyLock::new(|| Finding::all().map(Finding::fix).chain(Fix::of_history()).collect());
-    &FIXES
-}
 
 /// The design of a variant or a release, with the mutants that the model has. `mutant` replaces those.
 pub(super) fn start(family: &Family<'_>, name: &str, mutant: Option<&str>) -> Option<Design> {
@@ -28,14 +21,14 @@ pub(super) fn start(family: &Family<'_>, name: &str, mutant: Option<&str>) -> Op
     design.planted.retain(|bug| bug.mutant.is_some());
     if mutant.is_some() {
         design.planted =
-            family.own_fixes().filter_map(Fix::planted).filter(|bug| bug.mutant.as_deref() == mutant).collect();
+            family.own_fixes().filter_map(Bug::planted).filter(|bug| bug.mutant.as_deref() == mutant).collect();
     }
     Some(design)
 }
 
 /// Rejects the bugs that the model cannot plant, or cannot plant together with `mutant`.
 pub(super) fn check_planted(bugs: &[&Bug], mutant: Option<&str>) -> Result<(), String> {
-    for Bug { id, mutant: own, .. } in bugs {
+    for Bug { name: id, mutant: own, .. } in bugs {
         if own.is_none() {
             return Err(format!("no model has {id}; only `fencepost-conformance replay` can undo its fix"));
         }
@@ -77,18 +70,18 @@ pub(super) fn idle_fixes(
     rules: &[(String, String)],
     [start, design]: [&Design; 2],
 ) -> Vec<IdleFix> {
-    let is_moved = |fix: &Fix| start.has(fix) != design.has(fix);
+    let is_moved = |fix: &Bug| start.has(fix) != design.has(fix);
     let mut repeated = Vec::new();
     for (index, (name, value)) in rules.iter().enumerate() {
         // A printed file has every mutant's key, with another pair of words.
         let is_named = ["applied", "undone"].iter().any(|word| value.eq_ignore_ascii_case(word));
-        let fixes = if is_named { Fix::named(family.fixes, name) } else { continue };
+        let fixes = if is_named { Bug::among(family.fixes, name) } else { continue };
         let without = || family.changed(start, &[&rules[..index], &rules[index + 1..]].concat());
         if !fixes.iter().any(|fix| is_moved(fix)) && without().is_ok_and(|other| other.design == *design) {
             repeated.extend(fixes.iter().map(|fix| fix.name));
         }
     }
-    let idle = |fix: &Fix| {
+    let idle = |fix: &'static Bug| {
         let is_left_out = |bug: &Bug| start.release.is_some_and(|release| !bug.is_modelled_in(release));
         let (bug, reason) = match fix.planted() {
             Some(bug) if is_left_out(bug) => (None, Some("the model of this release leaves that bug out")),
@@ -102,13 +95,13 @@ pub(super) fn idle_fixes(
             reason,
         }
     };
-    let is_asked = |fix: &&Fix| !rules.is_empty() && (repeated.contains(&fix.name) || is_moved(fix));
+    let is_asked = |fix: &&Bug| !rules.is_empty() && (repeated.contains(&fix.name) || is_moved(fix));
     family.own_fixes().filter(is_asked).map(idle).collect()
 }
 
 /// The rule that switches the bug's mutant.
 pub(super) fn key_of(bug: &Bug, mut is_present: bool) -> About {
-    Key::choice(&bug.key(), &mut is_present, [(PRESENT, true), (FIXED, false)], &format!("{}: {}", bug.id, bug.title))
+    Key::choice(&bug.key(), &mut is_present, [(PRESENT, true), (FIXED, false)], &format!("{}: {}", bug.name, bug.title))
         .about
 }
 
@@ -125,7 +118,7 @@ impl Returned {
     /// `bounds` have the question's values. A bound that is off by default only leaves the feature out of the model.
     pub(super) fn in_question(question: &Question, bounds: &[About]) -> Option<Self> {
         let value_of = |name: &str| bounds.iter().find(|key| key.name == name).map(|key| text(&key.value));
-        release_table().bugs.iter().find_map(|bug| {
+        Bug::past().find_map(|bug| {
             let [switch, terms] = bug.returns_without.as_ref()?;
             let key = bounds.iter().find(|key| key.name == *switch && key.value == false)?;
             let is_given = question.bounds.iter().any(|(name, _)| key.is_named(name));
@@ -135,7 +128,7 @@ impl Returned {
 
     /// What a report must say. `is_checked` is true if a violation is then attributed to the bug.
     pub(super) fn note(&self, is_checked: bool) -> String {
-        let Self { bug: Bug { id, title, protocol, shown_by, .. }, switch, .. } = self;
+        let Self { bug: Bug { name: id, title, protocol, shown_by, .. }, switch, .. } = self;
         let bounds = shown_by.as_ref().map_or(GENERAL, |[bounds, _]| bounds);
         let excused = format!(
             " This run may excuse that loss. `check {protocol}/latest/{bounds} --set {switch}=false` shows it."
@@ -166,7 +159,7 @@ impl Release {
     pub fn of(protocol: &str, name: &str) -> Option<Self> {
         let shipped = Shipped::named(protocol)?;
         let family =
-            Family { models: &[protocol], variants: (shipped.variants)(), fixed: shipped.fixed, fixes: fixes() };
+            Family { models: &[protocol], variants: (shipped.variants)(), fixed: shipped.fixed, fixes: Bug::of_kafka() };
         Self::new(shipped.name, &start(&family, name, None)?)
     }
 
@@ -190,11 +183,11 @@ impl Release {
     /// The question has applied the fixes of the bugs in `removed`.
     pub(super) fn assumptions(&self, removed: &[&Bug]) -> Option<Assumptions> {
         let (version, protocol) = (self.version, self.protocol);
-        let bugs = || version.bugs().filter(|bug| bug.protocol == protocol && !bug.fixed.is_empty());
+        let bugs = || version.bugs().filter(|bug| bug.protocol == protocol && !bug.fixed_in.is_empty());
         let is_modelled = |bug: &Bug| !bug.rules.is_empty() || self.bugs.contains(&bug) && bug.is_modelled_in(version);
         let ids = |modelled: bool| {
             let ids = bugs().filter(|bug| is_modelled(bug) == modelled && !removed.contains(bug));
-            let ids = ids.map(|bug| bug.id.as_str());
+            let ids = ids.map(|bug| bug.name);
             Some(ids.collect::<Vec<_>>().join(", ")).filter(|ids| !ids.is_empty())
         };
         let mut first =

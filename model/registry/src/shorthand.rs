@@ -1,13 +1,13 @@
 //! The short names that people type: a finding for its configuration, and a Kafka release for its variant.
 
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 
 use super::config::{Question, QuestionError};
 use super::names::Name;
 use super::release::{Release, closest};
 use super::shipped::Shipped;
 use super::{GENERAL, OWN_MODEL, Registry, UnknownName, matches};
-use crate::findings::Finding;
+use fencepost_bugs::{Bug};
 use fencepost_engine::protocol::Tier;
 
 /// The variant with this name, or the one that is closest to this release.
@@ -32,8 +32,8 @@ pub struct Expanded {
 impl Registry {
     /// The finding with this name, if its configuration is registered.
     #[must_use]
-    pub fn finding(&self, name: &str) -> Option<&'static Finding> {
-        let finding = Finding::named(name)?;
+    pub fn finding(&self, name: &str) -> Option<&'static Bug> {
+        let finding = Bug::modelled_finding(name)?;
         self.instances().any(|one| one.name() == finding.configuration && one.model() != OWN_MODEL).then_some(finding)
     }
 
@@ -79,7 +79,7 @@ impl Registry {
             let registered = entry.instances.iter().map(|instance| (Name::of(instance.name()), instance.tier()));
             let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
             let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name);
-            let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0].as_str(), Tier::Smoke)));
+            let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0], Tier::Smoke)));
             let (mut names, mut differs) = (Vec::new(), false);
             for (bounds, tier) in
                 registered.map(|(name, tier)| (name.bounds, tier)).chain(of_bugs).filter(|(name, _)| is_selected(name))

@@ -14,8 +14,8 @@ use super::origin::Origin;
 use super::rule_set::RuleSet;
 use fencepost_engine::harness::tunable::{Tunable, Variant};
 use fencepost_engine::protocol::Configuration;
-use fencepost_fixtures::variants::design::Family;
-use fencepost_fixtures::variants::history::Bug;
+use fencepost_bugs::design::{Family};
+use fencepost_bugs::{Bug};
 
 /// A cache starts afresh beyond this many entries, because a server can receive any number of questions.
 const MOST_ENTRIES: usize = 500;
@@ -54,7 +54,7 @@ impl<P: Tunable> Tables<P> {
             models: const { &[P::NAME] },
             variants: &self.variants,
             fixed: P::FIXED,
-            fixes: super::release::fixes(),
+            fixes: Bug::of_kafka(),
         }
     }
 
@@ -70,7 +70,7 @@ impl<P: Tunable> Tables<P> {
         question: &Question,
         returned: Option<&'static Bug>,
     ) -> Result<Rc<RuleSet<P>>, QuestionError> {
-        let key = (question.base.clone(), question.rules.clone(), returned.map(|bug| bug.id.as_str()));
+        let key = (question.base.clone(), question.rules.clone(), returned.map(|bug| bug.name));
         cached(&self.rule_sets, key, &|| RuleSet::new(self, origin, question, returned))
     }
 }

@@ -4,13 +4,13 @@ use std::borrow::Borrow;
 use std::fmt::Write;
 
 use fencepost_fixtures::program::{counted, wrap};
-use fencepost_fixtures::variants::Harm;
+use fencepost_bugs::{Harm};
 use indexmap::IndexMap;
 
 use super::advice;
 use super::text::{COLUMNS, by_feature, undecided};
 use super::{Assessment, Entry, Given, ReleaseSource, assumption};
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
 use crate::render::text::{hanging, paragraph};
 
 /// The request for the output that settles what a broker can override. Backticks enclose the command.
@@ -117,8 +117,8 @@ pub(crate) fn losses(assessment: &Assessment, given: &Given, is_brief: bool) -> 
     let (mut out, mut subject) = (String::new(), subject(assessment, given));
     let fixed = assessment.entries.iter().filter(|entry| entry.applies()).filter_map(Entry::fixed);
     for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
-        let Some(target) = assessment.upgrade_for(&[Known::Fixed(bug)]) else { continue };
-        let (id, advice) = (&bug.id, bug.advice.as_deref().unwrap_or_default());
+        let Some(target) = assessment.upgrade_for(&[bug]) else { continue };
+        let (id, advice) = (&bug.name, bug.advice.as_deref().unwrap_or_default());
         let _ = writeln!(out, "{subject}: upgrade to {target}, which fixes {id}.");
         out += &indented(&format!("{}. {advice}", bug.title), 2);
         subject = format!("Kafka {}", assessment.release);
@@ -152,7 +152,7 @@ fn returned(assessment: &Assessment) -> String {
     let is_new = |condition: &&str| assessment.losses.permitted.iter().all(|loss| !condition.starts_with(loss.setting));
     let mut by_values = IndexMap::<_, Vec<_>>::new();
     for entry in assessment.entries.iter().filter(|entry| entry.applies() && entry.returns.met.iter().any(is_new)) {
-        by_values.entry(entry.returns.values.join(" and ")).or_default().push(entry.name);
+        by_values.entry(entry.returns.values.join(" and ")).or_default().push(entry.bug.name);
     }
     let mut out = String::new();
     for (values, names) in by_values {
@@ -166,11 +166,11 @@ fn later_fixes(assessment: &Assessment) -> String {
     let waiting = || assessment.entries.iter().filter(|entry| assessment.awaits_fix(entry));
     let bugs: Vec<_> = waiting().map(|entry| entry.bug).collect();
     let Some(target) = assessment.upgrade_for(&bugs).filter(|_| !bugs.is_empty()) else { return String::new() };
-    let names: Vec<_> = waiting().map(|entry| qualified(entry.name, entry.is_partly_fixed_in(target), false)).collect();
+    let names: Vec<_> = waiting().map(|entry| qualified(entry.bug.name, entry.is_partly_fixed_in(target), false)).collect();
     let mut out = format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names));
     for bug in waiting().filter_map(Entry::fixed) {
         if bug.harm == Harm::Loss && bug.backport_request.is_empty() {
-            let name = qualified(&bug.id, bug.uncovered_in(target).is_some(), false);
+            let name = qualified(&bug.name, bug.uncovered_in(target).is_some(), false);
             out += &hanging("  - ", &format!("{}. [{name}]", bug.title));
         }
     }
@@ -195,7 +195,7 @@ fn upgrade(old: &Assessment, new: &Assessment) -> String {
         new.release
     );
     let waiting = fixed_by_a_feature(old, new);
-    let is_partial = |name| new.partial_fixes().any(|(entry, _)| entry.name == name);
+    let is_partial = |name| new.partial_fixes().any(|(entry, _)| entry.bug.name == name);
     let fixed = causes(old.only_here(new)).into_iter();
     let fixed = fixed.map(|name| qualified(name, is_partial(name), waiting.contains(&name)));
     let (fixed, groups) = (fixed.collect::<Vec<_>>(), by_feature(new.only_here(old), old.release));
@@ -216,16 +216,16 @@ fn upgrade(old: &Assessment, new: &Assessment) -> String {
 pub(crate) fn causes<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'static str> {
     let mut all = IndexMap::new();
     for entry in entries {
-        all.entry(entry.finding().map_or(entry.name, |finding| finding.lead().name)).or_insert(entry.name);
+        all.entry(entry.finding().map_or(entry.bug.name, |finding| finding.lead().name)).or_insert(entry.bug.name);
     }
     all.into_values().collect()
 }
 
 /// The bugs whose fix in `new` needs a feature that an upgrade leaves off.
 pub(super) fn fixed_by_a_feature(old: &Assessment, new: &Assessment) -> Vec<&'static str> {
-    let is_off = |returns: &String| new.losses.permitted.iter().any(|loss| returns.starts_with(loss.setting));
+    let is_off = |returns: &str| new.losses.permitted.iter().any(|loss| returns.starts_with(loss.setting));
     let fixed = old.only_here(new).filter_map(Entry::fixed);
-    fixed.filter(|bug| bug.returns_if.as_ref().is_some_and(is_off)).map(|bug| bug.id.as_str()).collect()
+    fixed.filter(|bug| bug.returns_if.is_some_and(is_off)).map(|bug| bug.name).collect()
 }
 
 pub(crate) fn some(names: &[impl Borrow<str>]) -> String {

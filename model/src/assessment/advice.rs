@@ -3,12 +3,13 @@
 
 use std::fmt::Write;
 
-use fencepost_fixtures::variants::{Harm, KafkaRelease};
-use fencepost_registry::findings::{Finding, Likelihood, Takes};
+use fencepost_bugs::Status;
+use fencepost_bugs::{Harm, KafkaRelease};
+use fencepost_bugs::{Bug, Likelihood, Takes};
 use indexmap::IndexMap;
 
 use super::{Assessment, Entry};
-use crate::bugs::{Known, runs};
+use crate::bugs::{runs};
 use crate::render::text::hanging;
 use crate::settings::Effect;
 
@@ -38,7 +39,7 @@ pub(super) fn report(assessment: &Assessment) -> String {
     for entry in likely(assessment) {
         let doubt = if entry.is_unknown() { " (unconfirmed in this release)" } else { "" };
         for (heading, text) in lines(entry.bug, assessment.release) {
-            sections.entry(heading).or_default().entry(text).or_default().push(format!("{}{doubt}", entry.name));
+            sections.entry(heading).or_default().entry(text).or_default().push(format!("{}{doubt}", entry.bug.name));
         }
     }
     sections.sort_keys();
@@ -54,8 +55,8 @@ pub(super) fn report(assessment: &Assessment) -> String {
 pub(super) fn omitted(assessment: &Assessment) -> (usize, usize) {
     let mut rest = likely(assessment);
     rest.retain(|entry| lines(entry.bug, assessment.release).is_empty());
-    let losses = rest.iter().filter(|entry| entry.finding().is_some() && entry.harm == Harm::Loss);
-    let limits = rest.iter().filter(|entry| entry.applies() && matches!(entry.bug, Known::Limit(..)));
+    let losses = rest.iter().filter(|entry| entry.finding().is_some() && entry.bug.harm == Harm::Loss);
+    let limits = rest.iter().filter(|entry| entry.applies() && entry.bug.status == Status::Limit);
     (losses.count(), limits.count())
 }
 
@@ -65,36 +66,32 @@ fn likely(assessment: &Assessment) -> Vec<&Entry> {
     let mut entries: Vec<_> = assessment.entries.iter().filter(|entry| entry.applies() || entry.is_unknown()).collect();
     entries.sort_by_key(|entry| {
         let is_off = entry.checks.iter().any(|check| check.effect == Effect::RulesOut && check.is_met_by_default);
-        (!matches!(entry.bug, Known::Limit(..)), entry.is_unknown(), is_off)
+        (entry.bug.status != Status::Limit, entry.is_unknown(), is_off)
     });
     entries
 }
 
-fn lines(bug: Known, release: KafkaRelease) -> Vec<(Heading, String)> {
-    match bug {
-        Known::Finding(finding) if gets_a_line(finding) => of_finding(finding, release),
+fn lines(bug: &'static Bug, release: KafkaRelease) -> Vec<(Heading, String)> {
+    match bug.status {
+        Status::Finding if gets_a_line(bug) => of_finding(bug, release),
         // A listed limit needs only ordinary faults, so it is not very rare.
-        Known::Limit(limit, _) => {
-            let loss = limit.report.iter().filter(|report| report.harm == Harm::Loss);
-            loss.map(|report| match &report.advice {
-                Some(advice) => (Heading::Outage, advice.clone()),
-                None => (Heading::Unavoidable, format!("{}.", report.impact)),
-            })
-            .collect()
-        }
+        Status::Limit if bug.harm == Harm::Loss => match bug.advice {
+            Some(advice) => vec![(Heading::Outage, advice.to_owned())],
+            None => vec![(Heading::Unavoidable, format!("{}.", bug.impact))],
+        },
         // The advice to upgrade names the bugs of Kafka's history.
-        Known::Finding(_) | Known::Fixed(_) => Vec::new(),
+        Status::Finding | Status::Past | Status::Limit => Vec::new(),
     }
 }
 
-fn gets_a_line(finding: &Finding) -> bool {
+fn gets_a_line(finding: &Bug) -> bool {
     finding.likelihood == Likelihood::Common
         || (finding.harm == Harm::Loss && finding.likelihood != Likelihood::VeryRare)
 }
 
 /// Its sentences of advice, or else what happens, with its workaround unless that has failed on this line of Kafka.
-fn of_finding(finding: &Finding, release: KafkaRelease) -> Vec<(Heading, String)> {
-    let Finding { name, title, impact, .. } = finding;
+fn of_finding(finding: &Bug, release: KafkaRelease) -> Vec<(Heading, String)> {
+    let Bug { name, title, impact, .. } = finding;
     let sentences = [(Heading::AnyTime, finding.at_any_time), (Heading::Outage, finding.in_outage)];
     let sentences: Vec<_> =
         sentences.into_iter().filter_map(|(heading, text)| Some((heading, text?.to_owned()))).collect();
@@ -127,7 +124,7 @@ mod tests {
 
     #[test]
     fn any_finding_can_have_a_line_that_says_what_to_do_or_what_happens() {
-        for finding @ Finding { name, title, .. } in Finding::all() {
+        for finding @ Bug { name, title, .. } in Bug::findings() {
             let all = of_finding(finding, KafkaRelease::latest());
             assert!(!all.is_empty(), "{name}");
             for (heading, text) in all {
@@ -141,7 +138,7 @@ mod tests {
 
     #[test]
     fn a_workaround_is_not_offered_on_a_line_where_it_failed() {
-        let finding = Finding::all().find(|finding| finding.name == "empty-pattern").expect("a finding");
+        let finding = Bug::findings().find(|finding| finding.name == "empty-pattern").expect("a finding");
         let heading = |name| of_finding(finding, release(name))[0].0.text();
         assert_eq!(heading("4.2.0"), Heading::Unavoidable.text());
         assert_eq!(heading("4.3.0"), Heading::Workaround.text());
@@ -151,7 +148,7 @@ mod tests {
     fn tiered_storage_that_is_off_gets_no_advice_in_any_release() {
         let mut given = Given::default();
         given.settings.set(Setting::named("remote.log.storage.system.enable").expect("a setting"), "false".to_owned());
-        let is_tiered = |bug: Known| matches!(bug, Known::Finding(finding) if finding.protocol == "tiering");
+        let is_tiered = |bug: &'static Bug| bug.status == Status::Finding && bug.protocol == "tiering";
         for name in ["3.7.1", "4.0", "4.4"] {
             assert_ne!(report(&Assessment::new([release(name); 2], &Given::default(), &is_tiered)), "", "{name}");
             assert_eq!(report(&Assessment::new([release(name); 2], &given, &is_tiered)), "", "{name}");

@@ -2,16 +2,17 @@
 
 use std::fmt::Write;
 
-use fencepost_fixtures::variants::Harm;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, release_table};
-use fencepost_registry::findings::{Finding, Kind};
+use fencepost_bugs::{Harm};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
+use fencepost_bugs::{Kind};
 
-use crate::bugs::{DemoResult, Known, Presence, in_words, lines, runs};
+use crate::bugs::{DemoResult, Presence, in_words, lines, runs};
 use crate::render::bug::{same_cause, seen, tested};
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
-pub(crate) fn report(finding: &'static Finding) -> String {
+pub(crate) fn report(finding: &'static Bug) -> String {
     let mut out = String::new();
     if finding.private {
         out += "PRIVATE: one client can harm other tenants. Send this to security@kafka.apache.org, and do not file it in public.\n\n";
@@ -43,13 +44,13 @@ pub(crate) fn report(finding: &'static Finding) -> String {
     let place = format!("The cause is in {}.", finding.root_cause);
     section(
         "Cause",
-        [place.as_str(), finding.cause].iter().chain(finding.analysis).map(|text| (*text).to_owned()).collect(),
+        [place.as_str(), finding.cause].iter().chain(&finding.analysis).map(|text| (*text).to_owned()).collect(),
     );
-    let is_partner = |other: &&Finding| {
+    let is_partner = |other: &&Bug| {
         let shares_cause = same_cause(finding).any(|same| same.name == other.name);
         shares_cause || finding.filed_with == Some(other.name) || other.filed_with == Some(finding.name)
     };
-    for finding @ Finding { title, .. } in Finding::all().filter(is_partner) {
+    for finding @ Bug { title, .. } in Bug::findings().filter(is_partner) {
         let texts = [finding.conditions, finding.actual, finding.cause].join(" ");
         section(&format!("Related case: {title}"), vec![texts]);
     }
@@ -70,7 +71,7 @@ pub(crate) fn backport(bug: &Bug) -> String {
     format!(
         "Summary: Backport {} to {affected}\nType: Bug\nPriority: Critical\n\
          Affects versions: {} (reproduced); not reproduced on {}.\n\nDescription\n{}\n",
-        bug.id,
+        bug.name,
         ran(DemoResult::Present),
         ran(DemoResult::Absent),
         escaped(&format!("{}.\n\n{}", bug.title, bug.backport_request.join("\n\n"))),
@@ -96,9 +97,9 @@ fn escaped(text: &str) -> String {
 }
 
 /// The releases that were run, with the bug and without it.
-fn versions(finding: &Finding) -> String {
+fn versions(finding: &Bug) -> String {
     let listed =
-        [finding.classes, finding.cluster, finding.scripted].concat().into_iter().filter_map(KafkaRelease::named);
+        finding.classes.iter().chain(&finding.cluster).chain(&finding.scripted).copied().filter_map(KafkaRelease::named);
     let mut ran: Vec<_> = listed.chain(runs(finding.name).map(|(ran, _)| ran)).collect();
     ran.sort_unstable();
     ran.dedup();
@@ -117,7 +118,7 @@ fn versions(finding: &Finding) -> String {
     }
 }
 
-fn fix(finding: &Finding) -> Vec<String> {
+fn fix(finding: &Bug) -> Vec<String> {
     let mut texts = vec![finding.fix.to_owned()];
     match (finding.patch_review, finding.patch_withdrawn) {
         (Some(review), None) => texts.push(format!("The attached patch is a proposal for review. {review}")),
@@ -126,14 +127,14 @@ fn fix(finding: &Finding) -> Vec<String> {
     }
     texts.extend(finding.patch_upstream.map(|need| format!("The change needs {need}.")));
     if finding.patch_withdrawn.is_none() {
-        for other in finding.patch_needs.iter().filter_map(|name| Known::named(name)) {
-            texts.push(format!("The patch includes the fix for this problem, which it needs: {}.", other.title()));
+        for other in finding.patch_needs.iter().filter_map(|name| Bug::named(name)) {
+            texts.push(format!("The patch includes the fix for this problem, which it needs: {}.", other.title));
         }
     }
     vec![texts.join(" ")]
 }
 
-fn workaround(finding: &Finding) -> String {
+fn workaround(finding: &Bug) -> String {
     let Some(workaround) = finding.workaround else {
         let safe = finding.ruled_out_by.iter().filter(|condition| !Loss::is_permitted_by(condition));
         let sentences = safe.map(|condition| match exception(condition, Effect::RulesOut) {
@@ -143,13 +144,13 @@ fn workaround(finding: &Finding) -> String {
         let all = sentences.reduce(|all, one| format!("{all} {one}"));
         return all.map_or_else(|| "None is known.".to_owned(), |all| format!("{all} This assumes that {ASSUMPTION}."));
     };
-    let risks = finding.workaround_sets_up.iter().filter_map(|name| Known::named(name));
-    let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title())).collect();
+    let risks = finding.workaround_sets_up.iter().filter_map(|name| Bug::named(name));
+    let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title)).collect();
     let heading = if risks.is_empty() { "" } else { " It can lead to these other problems:" };
     format!("{workaround} {}{heading}{}", tested(finding, "a test"), risks.concat())
 }
 
-fn test(finding: &Finding) -> String {
+fn test(finding: &Bug) -> String {
     match finding.patch_test {
         Some(command) => {
             format!(

@@ -1,11 +1,11 @@
 //! The report of `findings --json`. `docs/reference/reports.md` describes its keys.
 
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug, Status};
 use serde_json::{Value, json};
 
 use super::text::{by_feature, undecided};
 use super::{Assessment, Entry, Given, Group, ReleaseSource};
-use crate::bugs::{Known, runs};
+use crate::bugs::{runs};
 
 pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
     let files: Vec<_> =
@@ -22,7 +22,7 @@ pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
         "unread": given.settings.unread, "release_source": source, "version": env!("CARGO_PKG_VERSION"),
     });
     if let [old, new] = assessments {
-        let names = |entries: Vec<&Entry>| entries.iter().map(|entry| entry.name).collect::<Vec<_>>();
+        let names = |entries: Vec<&Entry>| entries.iter().map(|entry| entry.bug.name).collect::<Vec<_>>();
         let groups = by_feature(new.only_here(old), old.release).into_iter();
         report["change"] = json!({
             "fixed": names(old.only_here(new).collect()),
@@ -59,29 +59,26 @@ fn release(assessment: &Assessment) -> Value {
         "fixed_later": entries(Group::FixedLater),
         "unfixed": entries(Group::Unfixed),
         "known_limits": entries(Group::Limits),
-        "unchecked_fixes": unchecked.map(|one| json!({"name": one.name, "returns_if": one.returns.unknown})).collect::<Value>(),
-        "partly_fixed": assessment.partial_fixes().map(|(one, case)| json!({"name": one.name, "uncovered": case})).collect::<Value>(),
-        "absent": absent.map(|one| json!({"finding": one.name, "reason": one.presence.grounds()})).collect::<Value>(),
+        "unchecked_fixes": unchecked.map(|one| json!({"name": one.bug.name, "returns_if": one.returns.unknown})).collect::<Value>(),
+        "partly_fixed": assessment.partial_fixes().map(|(one, case)| json!({"name": one.bug.name, "uncovered": case})).collect::<Value>(),
+        "absent": absent.map(|one| json!({"finding": one.bug.name, "reason": one.presence.grounds()})).collect::<Value>(),
         "not_modelled": assessment.not_modelled(),
         "assumptions": assumptions,
     })
 }
 
 fn entry(entry: &Entry, assessment: &Assessment) -> Value {
-    let mut keys = match entry.bug {
-        Known::Fixed(bug) => json!({
-            "protocol": bug.protocol, "since": bug.since.to_string(), "unconfirmed": bug.unconfirmed, "advice": bug.advice,
-            "uncovered": bug.uncovered,
-            "fixed_in": bug.fixed.iter().map(ToString::to_string).collect::<Vec<_>>(),
-            "returns_if": entry.returns.met.first().copied().or(bug.return_conditions().next()),
-            "return_conditions": bug.return_conditions().collect::<Value>(), "returned_by": entry.returns.values,
-            "show": assessment.counterexample(bug),
+    let mut keys = match entry.bug.status {
+        Status::Past => json!({
+            "protocol": entry.bug.protocol, "since": entry.bug.since.to_string(), "unconfirmed": entry.bug.unconfirmed, "advice": entry.bug.advice,
+            "uncovered": entry.bug.uncovered,
+            "fixed_in": entry.bug.fixed_in.iter().map(ToString::to_string).collect::<Vec<_>>(),
+            "returns_if": entry.returns.met.first().copied().or(entry.bug.return_conditions().next()),
+            "return_conditions": entry.bug.return_conditions().collect::<Value>(), "returned_by": entry.returns.values,
+            "show": assessment.counterexample(entry.bug),
         }),
-        Known::Finding(own) => finding(own),
-        Known::Limit(limit, protocol) => {
-            let advice = limit.report.as_ref().map(|report| &report.advice);
-            json!({"protocol": protocol, "advice": advice, "show": entry.name})
-        }
+        Status::Finding => finding(entry.bug),
+        Status::Limit => json!({"protocol": entry.bug.protocol, "advice": entry.bug.advice, "show": entry.bug.name}),
     };
     let status = match entry.ruled_out {
         Some(_) => "ruled-out",
@@ -89,10 +86,10 @@ fn entry(entry: &Entry, assessment: &Assessment) -> Value {
         None => "no-evidence",
     };
     for (key, value) in [
-        ("name", json!(entry.name)),
-        ("title", json!(entry.bug.title())),
-        ("impact", json!(entry.impact)),
-        ("harm", json!(entry.harm)),
+        ("name", json!(entry.bug.name)),
+        ("title", json!(entry.bug.title)),
+        ("impact", json!(entry.bug.impact)),
+        ("harm", json!(entry.bug.harm)),
         ("status", json!(status)),
         ("presence", json!(entry.presence.word())),
         ("grounds", json!(entry.presence.grounds())),
@@ -105,7 +102,7 @@ fn entry(entry: &Entry, assessment: &Assessment) -> Value {
     keys
 }
 
-fn finding(finding: &Finding) -> Value {
+fn finding(finding: &Bug) -> Value {
     let workaround = |works| -> Vec<_> {
         runs(finding.name).filter(|(_, run)| run.workaround == Some(works)).map(|(ran, _)| ran.to_string()).collect()
     };
@@ -117,6 +114,6 @@ fn finding(finding: &Finding) -> Value {
         "workaround_sets_up": finding.workaround_sets_up, "symptom": finding.actual, "symptoms": finding.symptoms,
         "kind": finding.kind, "likelihood": finding.likelihood, "takes": finding.takes,
         "root_cause": finding.root_cause, "same_cause_as": finding.same_cause_as,
-        "upstream": finding.upstream, "searched": finding.searched, "jira": finding.jira, "fixed_in": finding.fixed_in,
+        "upstream": finding.upstream, "searched": finding.searched, "jira": finding.jira, "fixed_in": finding.fixed_in.iter().map(ToString::to_string).collect::<Value>(),
     })
 }

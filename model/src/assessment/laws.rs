@@ -1,13 +1,14 @@
 //! Laws that the reports keep for every known release, and for many settings.
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use proptest::prelude::*;
 use serde_json::Value;
 
 use super::upgrade::KNOWN;
 use super::{Assessment, Given, actions, json, lookup, text};
-use crate::bugs::{Known, Match};
+use fencepost_bugs::{Bug};
+use crate::bugs::{Match};
 use crate::settings::{ASSUMPTION, Setting};
 
 /// Values that each rule a bug out, permit a loss, or bring a fixed bug back.
@@ -105,8 +106,8 @@ fn bugs_with_one_impact_have_one_harm() {
     let entries = assess(&[KafkaRelease::latest()], &given(&[])).remove(0).entries;
     let mut first = std::collections::HashMap::new();
     for entry in &entries {
-        let other = *first.entry(entry.impact).or_insert(entry);
-        assert_eq!(entry.harm, other.harm, "{} and {}", entry.name, other.name);
+        let other = *first.entry(entry.bug.impact).or_insert(entry);
+        assert_eq!(entry.bug.harm, other.bug.harm, "{} and {}", entry.bug.name, other.bug.name);
     }
 }
 
@@ -181,15 +182,15 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
         // These formats take longer, and only the first lines of their advice depend on the settings.
         if values.is_empty() {
             let past: Vec<_> =
-                release_table().bugs.iter().map(|bug| Match { bug: Known::Fixed(bug), symptom: None }).collect();
+                Bug::past().map(|bug| Match { bug, symptom: None }).collect();
             all += &lookup::report(&past, &assessments[releases.len() - 1..], false);
             all += &text::report(&assessments, &given, false);
         }
         for target in targets(&all) {
-            for bug in Known::all() {
-                let fixed = bug.fixed_in();
-                let is_kept = target.has_fix(&fixed) || !releases[0].has_fix(&fixed);
-                assert!(is_kept, "{releases:?} is sent to {target}, which lacks the fix of {}", bug.name());
+            for bug in Bug::all() {
+                let fixed = &bug.fixed_in;
+                let is_kept = target.has_fix(fixed) || !releases[0].has_fix(fixed);
+                assert!(is_kept, "{releases:?} is sent to {target}, which lacks the fix of {}", bug.name);
             }
             let newer = KNOWN.iter().find(|other| other.shares_branch(target) && **other > target);
             assert_eq!(newer, None, "{releases:?} is sent to {target}");
@@ -204,7 +205,7 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
 fn an_upgrade_target_is_the_last_patch_of_an_old_line() {
     let given = given(&[]);
     let assessments = assess(&[KafkaRelease::named("3.2.3").expect("a release")], &given);
-    let bug = Known::named("KAFKA-13916").expect("a bug");
+    let bug = Bug::named("KAFKA-13916").expect("a bug");
     assert_eq!(assessments[0].upgrade_for(&[bug]), KafkaRelease::named("3.3.2"));
 }
 

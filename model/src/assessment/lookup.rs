@@ -3,23 +3,23 @@
 use std::fmt::Write;
 
 use fencepost_engine::program;
-use fencepost_fixtures::variants::bug_names::resolve;
 use indexmap::IndexMap;
 
 use super::Assessment;
-use crate::bugs::{Known, Match, search};
+use fencepost_bugs::{Bug};
+use crate::bugs::{Match, search};
 use crate::render::bug::description;
 use crate::render::text::paragraph;
 use crate::settings::ASSUMPTION;
 
 /// The bugs that `text` names, and unless it is one bug's own name, those that have its words.
 pub(crate) fn matches(text: &str) -> Vec<Match> {
-    if let Some(bug) = Known::named(text) {
+    if let Some(bug) = Bug::named(text) {
         return vec![Match { bug, symptom: None }];
     }
-    let named = resolve(text, []);
-    let others = search(text).into_iter().filter(|found| !named.contains(&found.bug.name().as_str()));
-    named.iter().filter_map(|name| Some(Match { bug: Known::named(name)?, symptom: None })).chain(others).collect()
+    let named = Bug::among(Bug::past().as_slice(), text);
+    let others = search(text).into_iter().filter(|found| !named.contains(&found.bug));
+    named.iter().map(|bug| Match { bug, symptom: None }).chain(others).collect()
 }
 
 /// Describes the one match, or lists several. `assessments` are empty unless the user gave a release or settings.
@@ -30,15 +30,15 @@ pub(crate) fn report(matches: &[Match], assessments: &[Assessment], is_full: boo
     }
     let mut causes = IndexMap::<String, Vec<&Match>>::new();
     for found in matches {
-        let lead = if let Known::Finding(finding) = found.bug { Known::Finding(finding.lead()) } else { found.bug };
-        causes.entry(lead.name()).or_default().push(found);
+        let lead = found.bug.lead();
+        causes.entry(lead.name.to_owned()).or_default().push(found);
     }
     let mut out = String::new();
     for group in causes.values() {
         let Match { bug, symptom } = *group[0];
-        let _ = writeln!(out, "{}: {}", bug.name(), bug.title());
+        let _ = writeln!(out, "{}: {}", bug.name, bug.title);
         out.extend(symptom.map(|symptom| paragraph(&format!("Symptom: {symptom}"))));
-        out.extend(group[1..].iter().map(|other| paragraph(&format!("Same root cause: {}", other.bug.name()))));
+        out.extend(group[1..].iter().map(|other| paragraph(&format!("Same root cause: {}", other.bug.name))));
         out += &standing(bug, assessments);
     }
     let doubt = if matches[0].symptom.is_some() { "A symptom can have other causes too. " } else { "" };
@@ -46,9 +46,9 @@ pub(crate) fn report(matches: &[Match], assessments: &[Assessment], is_full: boo
 }
 
 /// Whether each of the user's releases has the bug.
-fn standing(bug: Known, assessments: &[Assessment]) -> String {
+fn standing(bug: &'static Bug, assessments: &[Assessment]) -> String {
     let in_release = |assessment: &Assessment| {
-        let entry = assessment.entries.iter().find(|entry| entry.name == bug.name())?;
+        let entry = assessment.entries.iter().find(|entry| entry.bug.name == bug.name)?;
         let ruled_out = if entry.is_absent() { None } else { entry.ruled_out.as_ref() };
         let ruled_out = ruled_out.map(|reason| format!("It is ruled out, because you have {reason}."));
         let assumption = entry.is_ruled_out_by_a_setting().then(|| format!("This assumes that {ASSUMPTION}."));

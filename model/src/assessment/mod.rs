@@ -10,11 +10,13 @@ pub(crate) mod lookup;
 pub(crate) mod text;
 mod upgrade;
 
-use fencepost_fixtures::variants::history::{Bug, release_table};
-use fencepost_fixtures::variants::{Harm, KafkaRelease};
-use fencepost_registry::findings::{Finding, terms};
+use fencepost_bugs::{Bug, Status};
+use fencepost_bugs::history::{release_table};
+use fencepost_bugs::{Harm, KafkaRelease};
+use fencepost_registry::{terms};
 
-use crate::bugs::{DemoResult, Evidence, Known, Presence, Setup, counterexample, is_modelled, runs};
+use crate::bugs::claims::{checked_on, claims_of, refutes, unused_feature};
+use crate::bugs::{DemoResult, Evidence, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings, Version, oldest_line};
 
@@ -67,10 +69,7 @@ pub(crate) struct Bound {
 
 /// A finding, a bug of Kafka's history or a known limit, in one release.
 pub(crate) struct Entry {
-    pub(crate) bug: Known,
-    pub(crate) name: &'static str,
-    pub(crate) impact: &'static str,
-    harm: Harm,
+    pub(crate) bug: &'static Bug,
     pub(crate) presence: Presence,
     /// The claims that were checked on this release's line.
     pub(crate) checks: Vec<Check>,
@@ -110,11 +109,11 @@ impl Entry {
     }
 
     pub(crate) fn group(&self) -> Group {
-        match self.bug {
-            Known::Finding(_) => Group::Findings,
-            Known::Fixed(bug) if bug.fixed.is_empty() => Group::Unfixed,
-            Known::Fixed(_) => Group::FixedLater,
-            Known::Limit(..) => Group::Limits,
+        match self.bug.status {
+            Status::Finding => Group::Findings,
+            Status::Past if self.bug.fixed_in.is_empty() => Group::Unfixed,
+            Status::Past => Group::FixedLater,
+            Status::Limit => Group::Limits,
         }
     }
 
@@ -123,12 +122,12 @@ impl Entry {
         self.fixed().is_some_and(|bug| bug.uncovered_in(release).is_some())
     }
 
-    pub(crate) fn finding(&self) -> Option<&'static Finding> {
-        if let Known::Finding(finding) = self.bug { Some(finding) } else { None }
+    pub(crate) fn finding(&self) -> Option<&'static Bug> {
+        self.bug.as_finding()
     }
 
     pub(crate) fn fixed(&self) -> Option<&'static Bug> {
-        if let Known::Fixed(bug) = self.bug { Some(bug) } else { None }
+        self.bug.as_past()
     }
 }
 
@@ -148,7 +147,7 @@ impl Assessment {
     pub(crate) fn new(
         [release, installed]: [KafkaRelease; 2],
         given: &Given,
-        is_wanted: &dyn Fn(Known) -> bool,
+        is_wanted: &dyn Fn(&'static Bug) -> bool,
     ) -> Self {
         let is_possible = |condition: &'static str| {
             given.settings.check(condition, Effect::Permits, release).is_some_and(|check| check.is_possible())
@@ -165,31 +164,24 @@ impl Assessment {
             all.min_by_key(rank).expect("there is a release")
         };
         let mut entries = Vec::new();
-        for bug in Known::all().filter(|bug| is_wanted(*bug)) {
+        for bug in Bug::all().filter(|bug| bug.is_reported() && is_wanted(bug)) {
             let mut returns = Returns::default();
-            let (name, impact, harm, presence, by_bounds) = match bug {
-                Known::Finding(finding) => {
-                    let presence = early_access(finding, release, &is_possible);
-                    let presence = presence.unwrap_or_else(|| in_any_patch(&|patch| Presence::of(finding, patch)));
-                    (finding.name, finding.impact, finding.harm, presence, given.lacks_bounds_of(finding))
+            let presence = match bug.status {
+                Status::Finding => early_access(bug, release, &is_possible)
+                    .unwrap_or_else(|| in_any_patch(&|patch| Presence::of(bug, patch))),
+                Status::Past => {
+                    returns = given.settings.returns(bug, release);
+                    in_any_patch(&|patch| of_fixed(bug, patch, !returns.met.is_empty()))
                 }
-                Known::Fixed(fixed) => {
-                    returns = given.settings.returns(fixed, release);
-                    let presence = in_any_patch(&|patch| of_fixed(fixed, patch, !returns.met.is_empty()));
-                    (fixed.id.as_str(), fixed.impact.as_str(), fixed.harm, presence, false)
-                }
-                Known::Limit(limit, _) => {
-                    let Some(report) = &limit.report else { continue };
-                    let presence = in_any_patch(&|patch| Presence::of_limit(&report.name, &report.features, patch));
-                    (report.name.as_str(), report.impact.as_str(), report.harm, presence, false)
-                }
+                Status::Limit => in_any_patch(&|patch| Presence::of_limit(bug, patch)),
             };
+            let by_bounds = bug.status == Status::Finding && given.lacks_bounds_of(bug);
             let presence = match presence {
                 Presence::Absent(..) if is_in_early_coordinator(bug, release, &given.settings) => {
                     Presence::Unknown("you use the early access of the new group coordinator".to_owned())
                 }
                 Presence::Present(_)
-                    if bug.features().contains(&"KIP-500") && given.settings.mode.lacks_kraft_controller(release) =>
+                    if bug.needed_features().contains(&"KIP-500") && given.settings.mode.lacks_kraft_controller(release) =>
                 {
                     Presence::Unknown("it was shown only with the KRaft controller, and you use ZooKeeper".to_owned())
                 }
@@ -197,7 +189,7 @@ impl Assessment {
             };
             let checks = checks(bug, release, &given.settings);
             let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
-            entries.push(Entry { bug, name, impact, harm, presence, checks, ruled_out, returns });
+            entries.push(Entry { bug, presence, checks, ruled_out, returns });
         }
         let mut losses = given.settings.losses(release, installed);
         if let Some(loss) = losses.permitted.iter_mut().find(|loss| loss.needs_elr())
@@ -239,13 +231,12 @@ impl Assessment {
     /// The arguments of `show` for a bug that Kafka has fixed.
     pub(crate) fn counterexample(&self, bug: &'static Bug) -> String {
         let of_release = counterexample(bug, Some(self.release)).filter(|_| !bug.is_withdrawn());
-        of_release.map_or_else(|| bug.id.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
+        of_release.map_or_else(|| bug.name.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
     }
 
     /// The release to upgrade to for the fixes of these bugs.
-    fn upgrade_for(&self, bugs: &[Known]) -> Option<KafkaRelease> {
-        let fixes: Vec<_> = bugs.iter().map(|bug| bug.fixed_in()).collect();
-        upgrade::target([self.release, self.installed], |one| fixes.iter().all(|fixed| one.has_fix(fixed)))
+    fn upgrade_for(&self, bugs: &[&'static Bug]) -> Option<KafkaRelease> {
+        upgrade::target([self.release, self.installed], |one| bugs.iter().all(|bug| bug.is_fixed_in(one)))
     }
 
     /// The bugs whose fixes this release has, each with a case that its fix leaves open and that the user may meet.
@@ -256,8 +247,7 @@ impl Assessment {
 
     /// True if the user may meet the bug, and only a later release has its fix.
     fn awaits_fix(&self, entry: &Entry) -> bool {
-        let fixed = entry.bug.fixed_in();
-        entry.applies() && !fixed.is_empty() && !self.release.has_fix(&fixed)
+        entry.applies() && !entry.bug.fixed_in.is_empty() && !entry.bug.is_fixed_in(self.release)
     }
 
     /// A sentence with the release to upgrade to. The first release with the bug's fix can lack other fixes.
@@ -268,7 +258,7 @@ impl Assessment {
 
     /// When Kafka fixed the bug, as seen from this release. `None` if it has not.
     pub(crate) fn fixed_in(&self, entry: &Entry) -> Option<String> {
-        let bug = entry.fixed().filter(|bug| !bug.fixed.is_empty())?;
+        let bug = entry.fixed().filter(|bug| !bug.fixed_in.is_empty())?;
         Some(match &entry.returns.met[..] {
             [] => bug.fixes_after(self.release),
             conditions => format!("{}, but not if {}", bug.fixes_after(bug.since), conditions.join(" or ")),
@@ -312,7 +302,7 @@ impl Given {
         Ok(chosen)
     }
 
-    fn lacks_bounds_of(&self, finding: &Finding) -> bool {
+    fn lacks_bounds_of(&self, finding: &Bug) -> bool {
         let bound = |key: &str| {
             let bound = self.bounds.iter().rfind(|bound| bound.key == key && bound.protocol == finding.protocol);
             bound.map(|bound| bound.value.clone())
@@ -322,7 +312,7 @@ impl Given {
 }
 
 /// Nothing was run on the early access of a feature, so its findings are unknown for a user of it.
-fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'static str) -> bool) -> Option<Presence> {
+fn early_access(finding: &Bug, release: KafkaRelease, is_used: &dyn Fn(&'static str) -> bool) -> Option<Presence> {
     let needed = release_table().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     let missing: Vec<_> = needed.filter(|feature| release < feature.since).collect();
     let is_in_use = |(since, condition): &'static (KafkaRelease, String)| *since <= release && is_used(condition);
@@ -335,7 +325,7 @@ fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'sta
 
 /// True if the user runs the early access of KIP-848, and the bug can be in that feature's first stable release.
 /// The early access also replaces the coordinator of classic groups, so no run with the old one clears it.
-fn is_in_early_coordinator(bug: Known, release: KafkaRelease, settings: &Settings) -> bool {
+fn is_in_early_coordinator(bug: &'static Bug, release: KafkaRelease, settings: &Settings) -> bool {
     let feature = release_table().features.iter().find(|feature| feature.id == "KIP-848").expect("a known feature");
     let Some((first, of_client)) = &feature.early_access else { return false };
     if !(*first..feature.since).contains(&release) {
@@ -344,13 +334,13 @@ fn is_in_early_coordinator(bug: Known, release: KafkaRelease, settings: &Setting
     let of_broker = settings.check("group.coordinator.rebalance.protocols lacks consumer", Effect::RulesOut, release);
     let is_used = of_broker.is_some_and(|check| check.met == Some(false))
         || settings.check(of_client, Effect::Permits, release).is_some_and(|check| check.is_possible());
-    let is_in_stable = || match bug {
-        Known::Finding(finding) => {
-            matches!(finding.protocol, "fencing" | "classic")
-                && !matches!(Presence::of(finding, feature.since), Presence::Absent(..))
+    let is_in_stable = || match bug.status {
+        Status::Finding => {
+            matches!(bug.protocol, "fencing" | "classic")
+                && !matches!(Presence::of(bug, feature.since), Presence::Absent(..))
         }
-        Known::Fixed(fixed) => fixed.protocol == "fencing" && fixed.affects(feature.since),
-        Known::Limit(..) => false,
+        Status::Past => bug.protocol == "fencing" && bug.affects(feature.since),
+        Status::Limit => false,
     };
     is_used && is_in_stable()
 }
@@ -369,20 +359,20 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
     Presence::Present([read].into_iter().chain(shown.map(|(ran, _)| Evidence::Run(Setup::Cluster, ran))).collect())
 }
 
-fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> {
+fn checks(bug: &'static Bug, release: KafkaRelease, settings: &Settings) -> Vec<Check> {
     let check = |(condition, effect)| {
         let mut check = settings.check(condition, effect, release)?;
-        let lines = bug.checked_on(condition, effect);
+        let lines = checked_on(bug, condition, effect);
         check.checked_on = lines.iter().map(|line| line.minor()).collect();
         // The code of a feature that is off does not run, so one confirmation covers every release.
         let is_general = effect == Effect::RulesOut
             && is_switch(condition)
-            && (!lines.is_empty() || bug.unused_feature(condition).is_some())
-            && !bug.refutes(condition);
+            && (!lines.is_empty() || unused_feature(bug, condition).is_some())
+            && !refutes(bug, condition);
         (effect == Effect::MakesRarer || is_general || lines.iter().any(|line| line.shares_branch(release)))
             .then_some(check)
     };
-    bug.claims().into_iter().filter_map(check).collect()
+    claims_of(bug).into_iter().filter_map(check).collect()
 }
 
 fn reason(checks: &[Check]) -> Option<String> {

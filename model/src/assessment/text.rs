@@ -2,17 +2,18 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::Status;
 use fencepost_engine::program;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
+use fencepost_bugs::{Bug};
 use fencepost_registry::release::closest;
 use fencepost_registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
 
 use super::actions;
 use super::{Assessment, Entry, Given, Group, assumption};
-use crate::bugs::{DemoResult, Known, runs};
+use crate::bugs::{DemoResult, runs};
 use crate::render::bug;
 use crate::render::text::paragraph;
 use crate::settings::{Check, Effect, Mode};
@@ -78,7 +79,7 @@ fn losses(assessments: &[Assessment], given: &Given, is_brief: bool) -> String {
         let groups = by_feature(new.only_here(old), old.release);
         out.extend((!groups.is_empty()).then(|| format!("\nWhat brings the new bugs of {}:\n", new.release)));
         for (feature, entries) in groups {
-            let names: Vec<_> = entries.iter().map(|entry| entry.name).collect();
+            let names: Vec<_> = entries.iter().map(|entry| entry.bug.name).collect();
             out += &paragraph(&format!("{feature}: {}", names.join(", ")));
         }
     }
@@ -92,7 +93,7 @@ pub(crate) fn by_feature<'a>(
 ) -> IndexMap<String, Vec<&'a Entry>> {
     let mut groups = IndexMap::<_, Vec<_>>::new();
     for entry in entries {
-        let needed = entry.bug.features();
+        let needed = entry.bug.needed_features();
         let missing = old.missing_features().filter(|one| needed.contains(&one.id.as_str()));
         let heading = missing.max_by_key(|feature| feature.since).map(|one| format!("With {} ({})", one.title, one.id));
         groups.entry(heading.unwrap_or_else(|| SHARED_FEATURES.to_owned())).or_default().push(entry);
@@ -193,7 +194,7 @@ fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec
 
 /// Nothing if there are no entries. A brief list has at most two lines.
 fn names<'a>(heading: &str, entries: impl Iterator<Item = &'a Entry>, is_brief: bool) -> String {
-    let mut names: Vec<_> = entries.map(|entry| entry.name.to_owned()).collect();
+    let mut names: Vec<_> = entries.map(|entry| entry.bug.name.to_owned()).collect();
     if is_brief && names.len() > BRIEF_NAMES + 1 {
         let more = names.split_off(BRIEF_NAMES).len();
         names.push(format!("and {more} more"));
@@ -204,13 +205,13 @@ fn names<'a>(heading: &str, entries: impl Iterator<Item = &'a Entry>, is_brief: 
 /// One line per bug, and at most `most` lines.
 fn lines(entries: &[&Entry], of: &Assessment, most: usize) -> String {
     let shown = &entries[..if entries.len() > most { most - 1 } else { entries.len() }];
-    let width = shown.iter().map(|entry| entry.name.len()).max().unwrap_or(0);
+    let width = shown.iter().map(|entry| entry.bug.name.len()).max().unwrap_or(0);
     let mut out = String::new();
     for entry in shown {
-        let is_partial = entry.bug.fixed_in().into_iter().any(|release| entry.is_partly_fixed_in(release));
+        let is_partial = entry.bug.fixed_in.iter().any(|release| entry.is_partly_fixed_in(*release));
         let verb = if is_partial { "partly fixed" } else { "fixed" };
         let fixed = of.fixed_in(entry).map_or_default(|releases| format!("{verb} in {releases}: "));
-        let line = format!("  {:width$}  {fixed}{}", entry.name, entry.impact);
+        let line = format!("  {:width$}  {fixed}{}", entry.bug.name, entry.bug.impact);
         let _ = match line.get(..COLUMNS - 3) {
             Some(start) if line.len() > COLUMNS => {
                 writeln!(out, "{}...", start.rsplit_once(' ').map_or(start, |(words, _)| words))
@@ -228,7 +229,7 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
     let (mut facts, mut command) = (Vec::new(), String::new());
     if let Some(finding) = entry.finding() {
         let client = if finding.client { " It is in the Java client of this release." } else { "" };
-        facts.push(format!("Impact: {}. Evidence: {}.{client}", entry.impact, entry.presence.grounds()));
+        facts.push(format!("Impact: {}. Evidence: {}.{client}", entry.bug.impact, entry.presence.grounds()));
         facts.extend([bug::kind(finding), format!("Conditions: {}", finding.conditions)]);
         facts.extend(bug::at_kafka(finding));
         facts.extend(bug::symptoms(finding));
@@ -238,15 +239,15 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
     if let Some(bug) = entry.fixed() {
         let advice = bug.advice.as_deref().unwrap_or_default();
         let fixed = of.fixed_in(entry).unwrap_or_else(|| "no release".to_owned());
-        facts.push(format!("Impact: {}. Fixed in {fixed}. {advice}", entry.impact));
-        facts.extend(bug.uncovered.clone());
+        facts.push(format!("Impact: {}. Fixed in {fixed}. {advice}", entry.bug.impact));
+        facts.extend(bug.uncovered.map(str::to_owned));
         facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
         facts.extend(bug.is_withdrawn().then(|| "The model has only a planted bug that resembles it.".to_owned()));
         command = format!("  {} show {}\n", program(), of.counterexample(bug));
     }
-    if let Known::Limit(limit, protocol) = entry.bug {
-        facts = bug::of_limit(limit, protocol);
-        command = format!("  {} show {}\n", program(), entry.name);
+    if entry.bug.status == Status::Limit {
+        facts = bug::of_limit(entry.bug);
+        command = format!("  {} show {}\n", program(), entry.bug.name);
     }
     facts.extend(of.upgrade_advice(entry));
     for (effect, heading, joint) in bug::CLAIMS {
@@ -258,7 +259,7 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
         }
     }
     let facts: String = facts.iter().map(|fact| paragraph(fact)).collect();
-    format!("\n{}: {}\n{facts}{command}", entry.name, entry.bug.title())
+    format!("\n{}: {}\n{facts}{command}", entry.bug.name, entry.bug.title)
 }
 
 /// Sentences with the user's values for the settings that matter to a bug, and with the settings that are still unknown.
@@ -290,12 +291,12 @@ fn settings(assessments: &[Assessment], given: &Given, is_brief: bool) -> String
     let mut ruled_out = IndexMap::new();
     for (at, entry) in assessments.iter().flat_map(|assessment| assessment.entries.iter().enumerate()) {
         if !entry.is_absent() && is_gone(at) {
-            ruled_out.insert(entry.name, entry);
+            ruled_out.insert(entry.bug.name, entry);
         }
     }
     let mut by_reason: IndexMap<&str, Vec<&str>> = IndexMap::new();
     for entry in ruled_out.values() {
-        by_reason.entry(entry.ruled_out.as_deref().unwrap_or_default()).or_default().push(entry.name);
+        by_reason.entry(entry.ruled_out.as_deref().unwrap_or_default()).or_default().push(entry.bug.name);
     }
     let mut out = format!("Ruled out by your settings: {}\n", ruled_out.len());
     if !is_brief {
@@ -334,7 +335,7 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
     let mut out = String::new();
     if !is_brief && assessment.unchecked_fixes().next().is_some() {
         let _ = writeln!(out, "Fixes in Kafka {release} that depend on settings that you did not give:");
-        for Entry { name, returns, .. } in assessment.unchecked_fixes() {
+        for Entry { bug: Bug { name, .. }, returns, .. } in assessment.unchecked_fixes() {
             out += &paragraph(&format!("The bug of {name} returns if {}.", returns.unknown.join(", or if ")));
         }
     }
@@ -343,8 +344,8 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
     } else if assessment.partial_fixes().next().is_some() {
         let _ =
             writeln!(out, "Fixes in Kafka {release} that leave a known case open, which your settings may exclude:");
-        for (Entry { name, bug, .. }, case) in assessment.partial_fixes() {
-            out += &paragraph(&format!("{name}: {}. {case}", bug.title()));
+        for (Entry { bug: Bug { name, title, .. }, .. }, case) in assessment.partial_fixes() {
+            out += &paragraph(&format!("{name}: {title}. {case}"));
         }
     }
     if !missing.is_empty() {
@@ -367,7 +368,7 @@ pub(crate) fn markdown() -> String {
     let mut out = "| Finding | Impact | Model | Classes | Cluster | Kind | Root cause |\n".to_owned()
         + &"| --- ".repeat(7)
         + "|\n";
-    for finding @ Finding { title, impact, .. } in Finding::all() {
+    for finding @ Bug { title, impact, .. } in Bug::findings() {
         let alias = finding.alias.map_or_default(|alias| format!(" ({alias})"));
         let model = if finding.configuration.is_empty() { "" } else { "yes" };
         let (classes, scripted) = (finding.classes.join(", "), finding.scripted.join(", "));

@@ -5,22 +5,22 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Change, release_table};
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{Change, release_table};
+use fencepost_bugs::{Bug};
 
-use crate::bugs::{Known, lines, runs};
+use crate::bugs::{lines, runs};
 use crate::settings::Mode;
 
 /// For each bug and each change in Kafka, the first release of each branch that has the new code.
 static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
     let changes = release_table().changes.iter().map(Change::first_releases);
-    Known::all().map(Known::fixed_in).chain(changes).collect()
+    Bug::all().map(|bug| bug.fixed_in.clone()).chain(changes).collect()
 });
 
 /// The releases that start or end a line, have a fix, or have run a demo.
 pub(super) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
-    let surveyed = Finding::all().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
+    let surveyed = Bug::findings().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
     lines()
         .into_iter()
         .chain(FIXES.iter().flatten().chain(&release_table().last_patches).copied())

@@ -6,10 +6,11 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Feature, release_table};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{Feature, release_table};
 
-use super::{Known, lines, runs};
+use fencepost_bugs::{Bug, Status};
+use super::{lines, runs};
 use crate::embedded::Model;
 use crate::settings::Effect;
 
@@ -37,58 +38,42 @@ pub(crate) fn key(condition: &str, effect: Effect) -> String {
     format!("{} {condition}", if effect == Effect::RulesOut { "not if" } else { "even if" })
 }
 
-impl Known {
-    /// Its conditions on Kafka's settings, checked or not.
-    pub(crate) fn claims(self) -> Vec<(&'static str, Effect)> {
-        match self {
-            Self::Finding(finding) => {
-                let lists = [
-                    (finding.ruled_out_by, Effect::RulesOut),
-                    (finding.rarer_with, Effect::MakesRarer),
-                    (finding.despite, Effect::None),
-                ];
-                lists.into_iter().flat_map(|(all, effect)| all.iter().map(move |one| (*one, effect))).collect()
-            }
-            Self::Fixed(bug) => {
-                let of_protocol =
-                    Model::named(&bug.protocol).into_iter().flat_map(|model| model.off_if.iter().copied());
-                let of_protocol = of_protocol.filter(|condition| bug.despite.iter().all(|other| other != condition));
-                of_protocol
-                    .chain(bug.ruled_out_by.iter().map(String::as_str))
-                    .map(|one| (one, Effect::RulesOut))
-                    .collect()
-            }
-            Self::Limit(..) => Vec::new(),
-        }
+/// The bug's conditions on Kafka's settings, checked or not.
+pub(crate) fn claims_of(bug: &Bug) -> Vec<(&'static str, Effect)> {
+    let with = |conditions: &[&'static str], effect| conditions.iter().map(|one| (*one, effect)).collect::<Vec<_>>();
+    if bug.status == Status::Past {
+        let mut of_protocol = Model::named(bug.protocol).map_or_default(|model| model.off_if.to_vec());
+        of_protocol.retain(|condition| !bug.despite.contains(condition));
+        return [with(&of_protocol, Effect::RulesOut), with(&bug.ruled_out_by, Effect::RulesOut)].concat();
     }
+    [with(&bug.ruled_out_by, Effect::RulesOut), with(&bug.rarer_with, Effect::MakesRarer), with(&bug.despite, Effect::None)].concat()
+}
 
     /// The feature that the bug needs, and that is not in use under this condition.
-    pub(crate) fn unused_feature(self, condition: &str) -> Option<&'static Feature> {
-        let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && self.features().contains(id))?;
+    pub(crate) fn unused_feature(bug: &Bug, condition: &str) -> Option<&'static Feature> {
+        let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && bug.needed_features().contains(id))?;
         release_table().features.iter().find(|feature| feature.id == *id)
     }
 
     /// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.
-    pub(crate) fn checked_on(self, condition: &str, effect: Effect) -> Vec<KafkaRelease> {
-        let name = self.name();
-        let by_model = searched().get(&name).and_then(|claims| claims.get(&key(condition, effect)));
+    pub(crate) fn checked_on(bug: &Bug, condition: &str, effect: Effect) -> Vec<KafkaRelease> {
+                let by_model = searched().get(bug.name).and_then(|claims| claims.get(&key(condition, effect)));
         let is_confirmed = |line: &KafkaRelease| {
-            let by_demo = by_demo(&name, condition, effect, *line);
+            let by_demo = by_demo(bug.name, condition, effect, *line);
             by_demo.unwrap_or_else(|| by_model.is_some_and(|all| all.split(' ').any(|one| one == line.minor())))
         };
         lines().into_iter().filter(is_confirmed).collect()
     }
 
     /// True if the demo has confirmed the claim on this line.
-    pub(crate) fn cluster_confirms(self, condition: &str, effect: Effect, line: KafkaRelease) -> bool {
-        by_demo(&self.name(), condition, effect, line) == Some(true)
+    pub(crate) fn cluster_confirms(bug: &Bug, condition: &str, effect: Effect, line: KafkaRelease) -> bool {
+        by_demo(bug.name, condition, effect, line) == Some(true)
     }
 
     /// True if the demo has shown the bug on some release, although this condition was met.
-    pub(crate) fn refutes(self, condition: &str) -> bool {
-        runs(&self.name()).any(|(_, run)| run.ruled_out_by.get(condition) == Some(&false))
+    pub(crate) fn refutes(bug: &Bug, condition: &str) -> bool {
+        runs(bug.name).any(|(_, run)| run.ruled_out_by.get(condition) == Some(&false))
     }
-}
 
 fn by_demo(name: &str, condition: &str, effect: Effect, line: KafkaRelease) -> Option<bool> {
     let (_, run) = runs(name).find(|(ran, _)| ran.shares_branch(line))?;

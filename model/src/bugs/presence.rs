@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
 
 use crate::demos::{DemoResult, runs};
 
@@ -19,18 +19,18 @@ pub(crate) enum Setup {
 
 impl Setup {
     /// The releases that have shown the finding in each setup.
-    pub(crate) fn showing(finding: &Finding) -> [(Self, Vec<KafkaRelease>); 3] {
+    pub(crate) fn showing(finding: &Bug) -> [(Self, Vec<KafkaRelease>); 3] {
         let named = |names: &[&str]| -> Vec<_> {
             names.iter().map(|name| KafkaRelease::named(name).expect("a known release")).collect()
         };
         let demos = runs(finding.name).filter(|(_, run)| run.bug == DemoResult::Present).map(|(ran, _)| ran);
-        let mut on_cluster: Vec<_> = demos.chain(named(finding.cluster)).collect();
+        let mut on_cluster: Vec<_> = demos.chain(named(&finding.cluster)).collect();
         on_cluster.sort_unstable();
         on_cluster.dedup();
         [
-            (Self::Classes, named(finding.classes)),
+            (Self::Classes, named(&finding.classes)),
             (Self::Cluster, on_cluster),
-            (Self::ScriptedController, named(finding.scripted)),
+            (Self::ScriptedController, named(&finding.scripted)),
         ]
     }
 }
@@ -87,7 +87,7 @@ pub(crate) enum Presence {
 
 impl Presence {
     /// What the recorded runs and the model of the release show.
-    pub(crate) fn of(finding: &Finding, release: KafkaRelease) -> Self {
+    pub(crate) fn of(finding: &Bug, release: KafkaRelease) -> Self {
         let recorded = Self::recorded(finding, release);
         if matches!(recorded, Self::Absent(..)) || !model_shows(finding.name, release) {
             return recorded;
@@ -96,33 +96,32 @@ impl Presence {
     }
 
     /// Only the model shows a known limit.
-    pub(crate) fn of_limit(name: &str, features: &[String], release: KafkaRelease) -> Self {
-        match release.missing_features().find(|feature| features.contains(&feature.id)) {
+    pub(crate) fn of_limit(limit: &Bug, release: KafkaRelease) -> Self {
+        match release.missing_features().find(|feature| limit.features.contains(&feature.id.as_str())) {
             Some(feature) => Self::Absent(format!("it lacks {} ({})", feature.title, feature.id), None),
-            None if model_shows(name, release) => Self::Present(vec![Evidence::Model]),
+            None if model_shows(limit.name, release) => Self::Present(vec![Evidence::Model]),
             None => Self::Unknown("no model of this release has its steps".to_owned()),
         }
     }
 
     /// What the recorded runs of Kafka show.
-    pub(crate) fn recorded(finding: &Finding, release: KafkaRelease) -> Self {
+    pub(crate) fn recorded(finding: &Bug, release: KafkaRelease) -> Self {
         if let Some(feature) =
             release.missing_features().find(|feature| finding.features.contains(&feature.id.as_str()))
         {
             return Self::Absent(format!("it lacks {} ({})", feature.title, feature.id), None);
         }
-        let fixed = finding.fixed_in();
-        if release.has_fix(&fixed) {
-            return Self::Absent(format!("fixed in {}", finding.fixed_in.join(", ")), None);
+        if finding.is_fixed_in(release) {
+            return Self::Absent(format!("fixed in {}", finding.fixed_releases()), None);
         }
         let with = |outcome| runs(finding.name).filter(move |(_, run)| run.bug == outcome).map(|(ran, _)| ran);
         let setups = Setup::showing(finding).into_iter();
         let shown: Vec<_> = setups.flat_map(|(setup, all)| all.into_iter().map(move |ran| (setup, ran))).collect();
 
         // A run covers its line, unless a patch release between the two has changed the finding's protocol.
-        let since = finding.since.map(|name| KafkaRelease::named(name).expect("a known release"));
+        let since = finding.stated_since;
         let covers = |ran: KafkaRelease| {
-            let is_unchanged = !ran.has_fix(&fixed)
+            let is_unchanged = !finding.is_fixed_in(ran)
                 && ran.differences(release).iter().all(|row| row.protocol != Some(finding.protocol));
             ran.shares_branch(release) && is_unchanged && since.is_none_or(|since| (since <= ran) == (since <= release))
         };

@@ -1,6 +1,6 @@
 //! Finds the bugs that some words refer to, or that a pasted log line is a symptom of.
 
-use super::Known;
+use fencepost_bugs::{Bug, Status};
 
 /// This share of a symptom's pairs of words must be in a log line that was cut off or reworded, in per cent.
 const SIMILAR: usize = 70;
@@ -8,7 +8,7 @@ const SIMILAR: usize = 70;
 const ENOUGH_PAIRS: usize = 6;
 
 pub(crate) struct Match {
-    pub(crate) bug: Known,
+    pub(crate) bug: &'static Bug,
     /// The symptom that matches. Without one, the words are in the bug's text.
     pub(crate) symptom: Option<&'static str>,
 }
@@ -18,9 +18,8 @@ pub(crate) fn search(text: &str) -> Vec<Match> {
     let query = words(text);
     let by_symptom = |fits: &dyn Fn(&str) -> bool| -> Vec<Match> {
         let mut all = Vec::new();
-        for bug in Known::all() {
-            let symptoms = if let Known::Finding(finding) = bug { finding.symptoms } else { &[] };
-            let fitting: Vec<_> = symptoms.iter().copied().filter(|symptom| fits(symptom)).collect();
+        for bug in Bug::all() {
+            let fitting: Vec<_> = bug.symptoms.iter().copied().filter(|symptom| fits(symptom)).collect();
             all.extend(fitting.first().map(|symptom| (fitting.len(), Match { bug, symptom: Some(symptom) })));
         }
         // An excerpt of a log can have several symptoms of one finding.
@@ -29,11 +28,11 @@ pub(crate) fn search(text: &str) -> Vec<Match> {
     };
     let by_text = || {
         let wanted: Vec<_> = text.split_whitespace().map(str::to_lowercase).collect();
-        let has_all = |bug: &Known| {
+        let has_all = |bug: &&'static Bug| {
             let own = text_of(*bug).to_lowercase();
             !wanted.is_empty() && wanted.iter().all(|word| own.contains(word))
         };
-        Known::all().filter(has_all).map(|bug| Match { bug, symptom: None }).collect::<Vec<_>>()
+        Bug::all().filter(has_all).map(|bug| Match { bug, symptom: None }).collect::<Vec<_>>()
     };
     let whole = by_symptom(&|symptom| contains(&query, symptom));
     [whole, by_text(), by_symptom(&|symptom| resembles(&query, symptom))]
@@ -74,26 +73,16 @@ fn resembles(query: &[String], symptom: &str) -> bool {
             && (shared >= ENOUGH_PAIRS || 100 * shared >= SIMILAR * pairs.len().min(query.len() - 1))
 }
 
-fn text_of(bug: Known) -> String {
-    let name = bug.name();
-    let mut texts = vec![name.as_str(), bug.title()];
-    match bug {
-        Known::Finding(finding) => {
-            texts.extend([
-                finding.impact,
-                finding.conditions,
-                finding.cause,
-                finding.root_cause,
-                finding.actual,
-                finding.upstream,
-            ]);
-            texts.extend([finding.component, finding.workaround.unwrap_or_default()]);
-            texts.extend([finding.symptoms, finding.related, finding.features].concat());
-            texts.extend(finding.introduced_by);
-        }
-        Known::Fixed(fixed) => texts.push(&fixed.impact),
-        Known::Limit(limit, _) if limit.finding().is_some() => texts.clear(),
-        Known::Limit(limit, _) => texts.extend(limit.report.iter().map(|report| report.impact.as_str())),
+fn text_of(bug: &Bug) -> String {
+    // A known limit with a finding is found under that finding's name.
+    if bug.attribution.finding.is_some() {
+        return String::new();
+    }
+    let mut texts = vec![bug.name, bug.title, bug.impact];
+    if bug.status == Status::Finding {
+        texts.extend([bug.conditions, bug.cause, bug.root_cause, bug.actual, bug.upstream, bug.component]);
+        texts.extend(bug.workaround.into_iter().chain(bug.introduced_by));
+        texts.extend(bug.symptoms.iter().chain(&bug.related).chain(&bug.features));
     }
     texts.join("\n")
 }

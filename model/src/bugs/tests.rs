@@ -1,12 +1,12 @@
 //! The catalogue agrees with the recorded runs, and the history with the models.
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use fencepost_registry::{GENERAL, Registry};
 
-use super::{Known, Presence, in_words, is_modelled, lines, search};
+use super::{Presence, in_words, is_modelled, lines, search};
 use crate::demos::{DemoResult, runs};
 use crate::embedded::MODELS;
 
@@ -16,7 +16,7 @@ fn release(name: &str) -> KafkaRelease {
 
 #[test]
 fn each_demo_has_run_on_every_line_that_has_its_features() {
-    for finding in Finding::all().filter(|finding| finding.demo.is_some()) {
+    for finding in Bug::findings().filter(|finding| finding.demo.is_some()) {
         let has_features = |line: &KafkaRelease| finding.features.iter().all(|feature| line.has(feature));
         for line in lines().into_iter().filter(|line| *line >= release("3.9")).filter(has_features) {
             assert!(runs(finding.name).any(|(ran, _)| ran.shares_branch(line)), "run survey_demos.py {}", finding.name);
@@ -26,11 +26,11 @@ fn each_demo_has_run_on_every_line_that_has_its_features() {
 
 #[test]
 fn a_findings_first_release_and_symptoms_are_those_that_its_demo_saw() {
-    for finding in Finding::all().filter(|finding| finding.demo.is_some()) {
+    for finding in Bug::findings().filter(|finding| finding.demo.is_some()) {
         for (ran, _) in runs(finding.name).filter(|(_, run)| run.bug == DemoResult::Present) {
-            assert!(finding.can_be_in(ran), "{} is in {ran}", finding.name);
+            assert!(finding.affects(ran), "{} is in {ran}", finding.name);
         }
-        for symptom in finding.symptoms {
+        for symptom in &finding.symptoms {
             let was_seen = runs(finding.name).any(|(_, run)| run.symptoms.iter().any(|seen| seen == symptom));
             assert!(was_seen, "the demo of {} has not seen `{symptom}`", finding.name);
         }
@@ -41,7 +41,7 @@ fn a_findings_first_release_and_symptoms_are_those_that_its_demo_saw() {
 #[test]
 fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
     let (mut differing, mut compared) = (Vec::new(), 0);
-    for finding in Finding::all().filter(|finding| !finding.path.is_empty()) {
+    for finding in Bug::findings().filter(|finding| !finding.path.is_empty()) {
         for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.protocol, *ran)) {
             let is_shown = super::presence::model_shows(finding.name, ran);
             let differs = run.bug != DemoResult::Unknown && is_shown != (run.bug == DemoResult::Present);
@@ -54,7 +54,7 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
 
 #[test]
 fn the_catalogue_is_complete_and_its_names_exist() {
-    for finding @ Finding { name, .. } in Finding::all() {
+    for finding @ Bug { name, .. } in Bug::findings() {
         let texts = [
             finding.root_cause,
             finding.upstream,
@@ -67,10 +67,10 @@ fn the_catalogue_is_complete_and_its_names_exist() {
             texts.iter().all(|text| !text.is_empty()) && !finding.takes.is_empty() && finding.steps.len() >= 3,
             "{name}"
         );
-        assert!(finding.fixed_in.iter().map(|fixed| release(fixed)).is_sorted(), "{name}");
-        assert!(finding.workaround_sets_up.iter().all(|other| Known::named(other).is_some()), "{name}");
+        assert!(finding.fixed_in.is_sorted(), "{name}");
+        assert!(finding.workaround_sets_up.iter().all(|other| Bug::named(other).is_some()), "{name}");
     }
-    assert!(Finding::all().all(|finding| finding.lead().same_cause_as.is_none()));
+    assert!(Bug::findings().all(|finding| finding.lead().same_cause_as.is_none()));
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn only_a_run_or_a_missing_feature_decides() {
         ("group-gone", "4.3.2", "present"),
         ("group-gone", "4.3.0", "unknown"),
     ] {
-        let finding = Finding::all().find(|finding| finding.name == name).expect("a finding");
+        let finding = Bug::findings().find(|finding| finding.name == name).expect("a finding");
         assert_eq!(Presence::recorded(finding, release(version)).word(), expected, "{name} in {version}");
     }
 }
@@ -112,8 +112,8 @@ fn a_pasted_line_finds_its_finding() {
         ("kafka_controller_kafkacontroller_offlinepartitionscount > 0", "minimum-change-strands-partition"),
         ("kafka-12759", "static-subscription"),
     ] {
-        let names: Vec<_> = search(line).iter().map(|found| found.bug.name()).collect();
-        assert!(names.iter().any(|name| name == expected) && names.len() <= 6, "{line}: {names:?}");
+        let names: Vec<_> = search(line).iter().map(|found| found.bug.name).collect();
+        assert!(names.iter().any(|name| *name == expected) && names.len() <= 6, "{line}: {names:?}");
     }
     for line in ["java.lang.OutOfMemoryError: Java heap space", "Connection to node 1 could not be established", " "] {
         assert!(search(line).is_empty(), "{line}");
@@ -124,7 +124,7 @@ fn a_pasted_line_finds_its_finding() {
 fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
     let (registry, mut compared) = (Registry::shipped(), 0);
     let mut releases = lines();
-    releases.extend(release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().copied()));
+    releases.extend(Bug::past().flat_map(|bug| bug.fixed_in.iter().copied()));
     releases.sort_unstable();
     for protocol in MODELS.iter().map(crate::embedded::Model::name) {
         let modelled = releases.iter().filter(|release| is_modelled(protocol, **release)).map(|release| {
@@ -134,7 +134,7 @@ fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
         for pair in modelled.collect::<Vec<_>>().windows(2) {
             let [(old, before), (new, after)] = pair else { unreachable!() };
             // A release without a finding's code has the finding's fixed rule.
-            let findings = Finding::all().filter(|finding| finding.can_be_in(*old) != finding.can_be_in(*new));
+            let findings = Bug::findings().filter(|finding| finding.affects(*old) != finding.affects(*new));
             let mut known: Vec<_> = findings.filter_map(|finding| Some(finding.rule?.0)).collect();
             known.extend(old.differences(*new).into_iter().flat_map(|row| row.keys));
             for (was, is) in before.iter().zip(after).filter(|(was, is)| was.name == is.name && was.value != is.value) {

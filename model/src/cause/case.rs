@@ -12,7 +12,8 @@ use fencepost_engine::script::Script;
 use fencepost_engine::state_space::StateSpace;
 use fencepost_engine::survey::{Request, SearchResult, Strategy};
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_registry::findings::{Finding, terms};
+use fencepost_bugs::{Bug};
+use fencepost_registry::{terms};
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, ModelInstance, Registry};
 use serde_json::Value;
@@ -80,9 +81,9 @@ impl Case {
 
     /// True if the path has the finding's trigger, and the bounds meet its conditions. In a shrunk case, the bounds allow
     /// only what the path needs.
-    pub(super) fn fits(&self, finding: &'static Finding, events: &Steps) -> bool {
+    pub(super) fn fits(&self, finding: &'static Bug, events: &Steps) -> bool {
         let value_of = |name: &str| self.config.bound(name).as_ref().map(text);
-        let is_excepted = super::Limits::of(self.config.model()).is_some_and(|file| file.excepts(events));
+        let is_excepted = super::limits::is_excepted(self.config.model(), events);
         !is_excepted && trigger_of(finding).is_on(events) && terms::meet(finding.needs, &value_of)
     }
 }

@@ -1,14 +1,15 @@
 //! The one function that names a violation's cause. `docs/internals/causes.md` has its decision table.
 
 use fencepost_engine::path::Indices;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::ModelInstance;
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::{FINDINGS, Finding};
 
-use super::limits::Limits;
+use super::fitting_limits;
+use super::limits::judges_a_handler;
 use super::repair::fixed_bugs;
-use super::{Case, Cause, Diagnoser, Limit, Repair, rejected_in};
+use super::{Case, Cause, Diagnoser, Repair, rejected_in};
 
 /// What every command and report says about the cause of one violation.
 #[derive(Clone, Debug)]
@@ -51,7 +52,7 @@ impl Diagnoser<'_> {
             }
             // A handler's unknown mistake can open a way to a known bug that Kafka does not have.
             let is_ours = matches!(cause, Cause::Finding(_) | Cause::Limit(_));
-            let of_handlers = |id| Limits::judges_a_handler(&case.config, id);
+            let of_handlers = |id| judges_a_handler(&case.config, id);
             if is_ours && self.quickened().follows_a_new_cause(case, &of_handlers) { Cause::Unknown } else { cause }
         });
         let undone = self.undone(&cause, case);
@@ -73,19 +74,19 @@ impl Diagnoser<'_> {
     /// A bug's own example has that bug, and so has a configuration that a finding lists.
     fn recorded(&self, case: &Case) -> Option<Cause> {
         let (name, id) = (case.config.instance.name(), case.property_id());
-        let has_steps = |path: &String| path.parse::<Indices>().is_ok_and(|own| own.0.starts_with(&case.path.0));
+        let has_steps = |path: &&str| path.parse::<Indices>().is_ok_and(|own| own.0.starts_with(&case.path.0));
         let example = |bug: &'static Bug| {
             let [design, property, path @ ..] = &bug.example[..] else { return None };
             let own = || self.registry.resolve(&format!("{}/{design}", bug.protocol));
-            let is_own = path.first().map_or(property == id, has_steps) && own().is_ok_and(|own| own.name() == name);
-            let fix = Repair::of_bug(bug).filter(|fix| is_own && !self.survives(case, [fix]))?;
+            let is_own = path.first().map_or(*property == id, has_steps) && own().is_ok_and(|own| own.name() == name);
+            let fix = Repair::of(bug).filter(|fix| is_own && !self.survives(case, [fix]))?;
             let is_in_release = fix.kafka_bugs(&case.config).contains(&bug);
             Some(if is_in_release { Cause::FixedInKafka(bug, fix) } else { Cause::Design(fix) })
         };
-        let lists_it = |one: &&Finding| {
+        let lists_it = |one: &&Bug| {
             one.properties.contains(&id) && (one.shows_in(case.config.model(), name) || one.story().0 == name)
         };
-        let finding = || FINDINGS.iter().filter(lists_it).map(Cause::Finding).find(|cause| cause.fits(case));
+        let finding = || Bug::modelled_findings().filter(lists_it).map(Cause::Finding).find(|cause| cause.fits(case));
         fixed_bugs(&case.config).find_map(example).or_else(finding)
     }
 
@@ -98,22 +99,22 @@ impl Diagnoser<'_> {
             return None;
         }
         let has_harm =
-            |one: &&Finding| one.protocol == case.config.model() && one.properties.contains(&case.property_id());
-        let findings = FINDINGS.iter().filter(has_harm).map(Cause::Finding).filter(|known| known.fits(case));
+            |one: &&Bug| one.protocol == case.config.model() && one.properties.contains(&case.property_id());
+        let findings = Bug::modelled_findings().filter(has_harm).map(Cause::Finding).filter(|known| known.fits(case));
         let stops = |fix: Repair| {
             !fix.changes(key)
                 && !self.survives(case, [&fix])
                 && self.remaining(&self.lowered(case.clone()), [&fix]).is_none()
         };
-        findings.chain(Limit::fitting(case).map(Cause::Limit)).find(|known| known.repair().is_some_and(stops))
+        findings.chain(fitting_limits(case).map(Cause::Limit)).find(|known| known.repair().is_some_and(stops))
     }
 
     /// The repair is the bug's fix, its own key, or today's value of a rule that several fixes have changed.
     fn undone(&self, cause: &Cause, case: &Case) -> Option<Cause> {
         let (bugs, repair) =
-            (release_table().bugs.iter().filter(|bug| cause.brings_back(&bug.id, case)), cause.repair()?);
+            (Bug::past().filter(|bug| cause.brings_back(&bug.name, case)), cause.repair()?);
         let stops = |fix: &Repair| *fix == repair || !self.survives(case, [fix]);
-        let fixes = bugs.filter_map(|bug| Some((bug, Repair::of_bug(bug).filter(stops)?)));
+        let fixes = bugs.filter_map(|bug| Some((bug, Repair::of(bug).filter(stops)?)));
         let (bug, fix) = fixes.min_by_key(|(bug, fix)| (*fix != repair, bug.violates.is_empty()))?;
         Some(Cause::FixedInKafka(bug, fix))
     }

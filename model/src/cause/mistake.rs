@@ -18,13 +18,13 @@ use std::sync::Arc;
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::timeline::Timeline;
-use fencepost_fixtures::variants::history::Bug;
+use fencepost_bugs::{Bug};
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::Finding;
 use fencepost_registry::shipped::Shipped;
 use fencepost_registry::{ModelInstance, Registry};
 
-use super::{Case, Cause, Diagnoser, Diagnosis, Length, Limit, Repair, rejected_in, repaired};
+use super::trigger_of;
+use super::{Case, Cause, Diagnoser, Diagnosis, Length, Repair, rejected_in, repaired};
 
 /// What a report says about one step of a counterexample: that the design errs there, how, and what the fix does instead.
 pub(crate) struct Mistake {
@@ -129,7 +129,7 @@ impl Fix {
         let instance = registry.configure(&repaired(&case.question, [&repair])).ok()?.instance;
         let (timeline, flags) = (instance.repeated(&script), instance.flags_after(&script));
         let design = match (cause.kafka_bug(), &repair) {
-            (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
+            (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.name),
             _ => repair.to_string(),
         };
         Some(Self { design, timeline, outcome: Some((instance, flags)) })
@@ -208,7 +208,7 @@ impl<'a> Comparison<'a> {
         events
     }
 
-    fn of_finding(&self, finding: &Finding) -> Explanation {
+    fn of_finding(&self, finding: &Bug) -> Explanation {
         let why = finding.mistake.map_or_else(|| self.observation(), str::to_owned);
         let last_step_with = |event| self.events().iter().rposition(|step| step.iter().any(|one| one == event));
         match finding.mistake_event.and_then(last_step_with) {
@@ -222,11 +222,11 @@ impl<'a> Comparison<'a> {
         (heading, self.suspect, mistake_of(bug))
     }
 
-    fn of_limit(&self, limit: &Limit) -> Explanation {
-        let heading = if limit.finding().is_some() { "A known finding shows" } else { "A known limit shows" };
+    fn of_limit(&self, limit: &Bug) -> Explanation {
+        let heading = if limit.reporting_finding().is_some() { "A known finding shows" } else { "A known limit shows" };
         let events = if self.diverges { Vec::new() } else { self.events() };
-        let triggered = (1..events.len()).find(|step| limit.trigger().is_on(&events[..=*step]));
-        (Heading::Shows(heading), triggered.unwrap_or(self.suspect), limit.cause.clone())
+        let triggered = (1..events.len()).find(|step| trigger_of(limit).is_on(&events[..=*step]));
+        (Heading::Shows(heading), triggered.unwrap_or(self.suspect), limit.title.to_owned())
     }
 
     fn of_permitted_loss(&self, registry: &Registry, when: &str) -> Explanation {

@@ -10,7 +10,7 @@
 //! | `case` | a violation, and how its bounds and its path are made smaller |
 //! | `repair` | the changes that could remove it |
 //! | `progress` | the changes that only stop the protocol |
-//! | `limits` | the known violations without a finding |
+//! | `limits` | the known limits that fit a violation |
 //! | `mistake` | the step at which the design errs |
 //! | `rejected` | the designs that the KIPs rejected |
 //! | `trigger` | patterns on the events of a path |
@@ -29,32 +29,33 @@ mod tests;
 mod trigger;
 mod words;
 
+use fencepost_bugs::limits::KnownLimits;
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 
 pub(crate) use case::{Case, Diagnoser, StorySearch};
 pub(crate) use diagnosis::Diagnosis;
-pub(crate) use limits::Limit;
-use limits::Limits;
+pub(crate) use limits::{fitting_limits, stored_runs};
+use limits::is_beyond_known_harm;
 pub(crate) use mistake::{Fix, Mistake, ViolatingPath};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;
 pub(crate) use words::Length;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
     /// The finding's own fix removes the violation, and the path has its trigger and meets its conditions.
-    Finding(&'static Finding),
+    Finding(&'static Bug),
     /// The design is a Kafka release with this bug, and the change that stands for Kafka's later fix removes the violation.
     FixedInKafka(&'static Bug, Repair),
     /// The path has the trigger of this known limit, which may stand for a finding of another model or of none.
-    Limit(&'static Limit),
+    Limit(&'static Bug),
     /// The property is not claimed on this path. The text says where, as in "after an unclean election".
     Permitted(&'static str),
     /// This change removes the violation, and no known cause fits the path.
@@ -64,22 +65,22 @@ pub(crate) enum Cause {
     Unknown,
 }
 
-pub(crate) fn trigger_of(finding: &'static Finding) -> Trigger<'static, &'static str> {
-    Trigger(finding.trigger)
+pub(crate) fn trigger_of(bug: &Bug) -> Trigger<'_, &'static str> {
+    Trigger(&bug.trigger)
 }
 
 /// Of the bugs that one change fixes, the one that has the case's events and violates its property.
 fn bug_on_path(bugs: impl IntoIterator<Item = &'static Bug>, case: &Case) -> Option<&'static Bug> {
     let fits = |bug: &&Bug| {
         (bug.trigger.is_empty() || Trigger(&bug.trigger).is_on(&case.events()))
-            && (bug.violates.is_empty() || bug.violates.iter().any(|id| id == case.property_id()))
+            && (bug.violates.is_empty() || bug.violates.iter().any(|id| *id == case.property_id()))
     };
     bugs.into_iter().filter(fits).min_by_key(|bug| bug.violates.is_empty())
 }
 
 /// The first limit that the case's events alone show, and that no rule removes.
-fn plain_limit(case: &Case) -> Option<&'static Limit> {
-    Limit::fitting(case).find(|limit| limit.fix.is_none() && limit.remains_with.is_none())
+fn plain_limit(case: &Case) -> Option<&'static Bug> {
+    fitting_limits(case).find(|limit| limit.rule.is_none() && limit.attribution.remains_with.is_none())
 }
 
 impl Cause {
@@ -87,18 +88,18 @@ impl Cause {
         match self {
             Self::Finding(finding) => Repair::of(finding),
             Self::Design(repair) | Self::FixedInKafka(_, repair) => Some(repair.clone()),
-            Self::Limit(limit) => limit.fix.clone(),
+            Self::Limit(limit) => Repair::of(limit),
             Self::Permitted(_) | Self::Several | Self::Unknown => None,
         }
     }
 
-    pub(crate) fn finding(&self) -> Option<&'static Finding> {
+    pub(crate) fn finding(&self) -> Option<&'static Bug> {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
     }
 
     /// Like [`Self::finding`], but also the finding that a known limit stands for. Reports name this one.
-    pub(crate) fn reported_finding(&self) -> Option<&'static Finding> {
-        self.finding().or_else(|| self.limit()?.finding())
+    pub(crate) fn reported_finding(&self) -> Option<&'static Bug> {
+        self.finding().or_else(|| self.limit()?.reporting_finding())
     }
 
     pub(crate) fn kafka_bug(&self) -> Option<&'static Bug> {
@@ -108,11 +109,11 @@ impl Cause {
     /// True if the cause is this bug of Kafka's history, which the user's rules or mutant have brought back.
     pub(crate) fn brings_back(&self, id: &str, case: &Case) -> bool {
         let Self::Design(repair) = self else { return false };
-        let own = release_table().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.config.model());
+        let own = Bug::past().filter(|bug| bug.name == id && bug.protocol == case.config.model());
         bug_on_path(own.filter(|bug| repair.removes(bug, &case.config)), case).is_some()
     }
 
-    pub(crate) fn limit(&self) -> Option<&'static Limit> {
+    pub(crate) fn limit(&self) -> Option<&'static Bug> {
         if let Self::Limit(limit) = self { Some(limit) } else { None }
     }
 
@@ -125,7 +126,7 @@ impl Cause {
     }
 
     /// The known limit that a violation with a new cause resembles. The repair may only move that limit to larger bounds.
-    pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static Limit> {
+    pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static Bug> {
         plain_limit(case).filter(|_| matches!(self, Self::Design(_)))
     }
 
@@ -135,7 +136,7 @@ impl Cause {
         let path = case.events();
         let triggered = || repair.findings(case.config.model()).filter(|finding| case.fits(finding, &path));
         let usual = triggered().find(|finding| finding.properties.contains(&case.property_id())).map(Self::Finding);
-        let limit = || Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)).map(Self::Limit);
+        let limit = || fitting_limits(case).find(|limit| Repair::of(limit).as_ref() == Some(repair)).map(Self::Limit);
         let known = usual.or_else(limit).or_else(|| triggered().next().map(Self::Finding));
         known.unwrap_or_else(|| match bug_on_path(repair.kafka_bugs(&case.config), case) {
             Some(bug) => Self::FixedInKafka(bug, repair.clone()),
@@ -145,11 +146,11 @@ impl Cause {
 
     /// The cause of a violation that no repair removes.
     pub(crate) fn without_repair(diagnoser: &Diagnoser<'_>, case: &Case) -> Self {
-        let remains = |rule: &Repair| {
-            diagnoser.moved(case, repaired(&case.question, [rule])).is_some_and(|other| plain_limit(&other).is_some())
+        let remains = |(key, value)| {
+            diagnoser.moved(case, repaired(&case.question, [&Repair::rule(key, value)])).is_some_and(|other| plain_limit(&other).is_some())
         };
-        Limit::fitting(case)
-            .find(|limit| limit.fix.is_none() && limit.remains_with.as_ref().is_none_or(remains))
+        fitting_limits(case)
+            .find(|limit| limit.rule.is_none() && limit.attribution.remains_with.is_none_or(remains))
             .map_or(Self::Unknown, Self::Limit)
     }
 
@@ -165,7 +166,7 @@ impl Cause {
 
     /// True for a Kafka bug that is not about the case's events, even if its fix stops the steps.
     pub(crate) fn is_unrelated(&self, case: &Case) -> bool {
-        let trigger = self.kafka_bug().and_then(|bug| Limits::of(case.config.model())?.unrelated.get(&bug.id));
+        let trigger = self.kafka_bug().and_then(|bug| KnownLimits::of(case.config.model())?.scope.unrelated.get(bug.name));
         trigger.is_some_and(|trigger| Trigger(trigger).is_on(&case.events()))
     }
 
@@ -173,8 +174,7 @@ impl Cause {
     pub(crate) fn is_later_than(&self, question: &Question) -> bool {
         let name = Name::of(&question.base);
         let is_unchanged = name.mutant.is_none() && question.rules.is_empty();
-        let of_finding = |finding: &Finding| KafkaRelease::first_with(finding.features, finding.since);
-        let since = self.kafka_bug().map(|bug| bug.since).or_else(|| of_finding(self.finding()?));
+        let since = self.kafka_bug().or(self.finding()).map(|bug| bug.since);
         let Some(since) = since.filter(|_| is_unchanged) else { return false };
         let variants = Shipped::named(name.protocol).map_or_default(|shipped| (shipped.variants)());
         let line = variants.iter().find(|one| one.name == name.variant).and_then(|one| one.kafka.last().copied());
@@ -185,7 +185,7 @@ impl Cause {
     pub(crate) fn fits(&self, case: &Case) -> bool {
         match self {
             Self::Finding(finding) => case.fits(finding, &case.events()),
-            Self::Limit(limit) => limit.trigger().is_on(&case.events()),
+            Self::Limit(limit) => trigger_of(limit).is_on(&case.events()),
             _ => true,
         }
     }
@@ -289,7 +289,7 @@ impl Diagnoser<'_> {
         }
         // A fix can soften the later harm of an unknown mistake, which makes that harm no case of its bug.
         if accidental.iter().any(|cause| !cause.is_new())
-            && (Limits::is_beyond_known_harm(&case.config, case.property_id())
+            && (is_beyond_known_harm(&case.config, case.property_id())
                 || self.follows_a_new_cause(case, &|_| true))
         {
             accidental.retain(Cause::is_new);
@@ -329,7 +329,7 @@ impl Diagnoser<'_> {
     }
 
     /// True if the path, up to its last step, violates a property that the finding does not, and has no known cause for that.
-    fn has_other_new_harm(&self, case: &Case, finding: &Finding) -> bool {
+    fn has_other_new_harm(&self, case: &Case, finding: &Bug) -> bool {
         // Two violations in one step must not ask about each other without end.
         let diagnoser = Self { weighs_other_harm: false, ..self.quickened() };
         self.weighs_other_harm && diagnoser.follows_a_new_cause(case, &|id| !finding.properties.contains(&id))
@@ -365,8 +365,8 @@ fn earlier_bug(later: &Cause, stopping: &[(Cause, Case)]) -> Option<Cause> {
 
 /// Ranks a property by harm, in the order of the findings and of their properties. Other properties come last.
 pub(crate) fn harm_rank(protocol: &str, property: &str) -> usize {
-    let findings = || FINDINGS.iter().filter(|finding| finding.protocol == protocol);
-    let mut ranked = findings().flat_map(|finding| finding.properties);
+    let findings = || Bug::modelled_findings().filter(|finding| finding.protocol == protocol);
+    let mut ranked = findings().flat_map(|finding| &finding.properties);
     ranked.position(|id| *id == property).unwrap_or(usize::MAX)
 }
 

@@ -1,15 +1,15 @@
 //! Recognises a change that removes a violation only because the protocol no longer makes progress.
 
+use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::limits::Limits;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use fencepost_registry::release::FIXED;
 
-use super::limits;
 use super::{Case, Diagnoser, Repair, repaired};
 
 /// The limit of each search for a stall.
 const STATES: u64 = 20_000;
-/// The properties about progress that `model/data/causes` lists under another harm than `stall`, by the start of their ids.
+/// The properties about progress that `fixtures/bugs/limits` lists under another harm than `stall`, by the start of their ids.
 const PROGRESS_IDS: [&str; 2] = ["L", "P7"];
 
 impl Diagnoser<'_> {
@@ -42,7 +42,7 @@ impl Diagnoser<'_> {
 
     /// True if the case is a stall, and the finding neither stalls by itself nor has done its own harm on the path.
     /// Its fix then only avoids the state in which something else stalls.
-    pub(super) fn is_foreign_stall(&self, case: &Case, finding: &Finding) -> bool {
+    pub(super) fn is_foreign_stall(&self, case: &Case, finding: &Bug) -> bool {
         is_about_progress(case, case.property_id())
             && !finding.properties.iter().any(|id| is_about_progress(case, id))
             && self.earlier_violations(case, &|id| finding.properties.contains(&id)).is_empty()
@@ -50,7 +50,7 @@ impl Diagnoser<'_> {
 }
 
 fn is_about_progress(case: &Case, id: &'static str) -> bool {
-    let listed = limits::Limits::of(case.config.model()).and_then(|file| file.harms.get("stall"));
+    let listed = KnownLimits::of(case.config.model()).and_then(|file| file.scope.harms.get("stall"));
     PROGRESS_IDS.iter().any(|start| id.starts_with(start))
         || listed.into_iter().flatten().any(|name| name == case.config.instance.property_name(id))
 }

@@ -3,22 +3,19 @@
 use std::fmt;
 
 use fencepost_engine::keys::text;
-use fencepost_fixtures::variants::design::{harm_of, is_part_of};
-use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
-use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_bugs::design::{harm_of, is_part_of};
+use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::{FIXED, closest};
 use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
-use serde::Deserialize;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 
-use super::Limit;
 
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "String")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Repair {
     /// Removes the planted bug with this name.
     Mutant(String),
@@ -28,14 +25,6 @@ pub(crate) enum Repair {
         /// The other rules that one of Kafka's fixes changed together with it.
         with: Vec<(String, String)>,
     },
-}
-
-impl TryFrom<String> for Repair {
-    type Error = String;
-
-    fn try_from(text: String) -> Result<Self, String> {
-        key_and_value(&text).map(|(key, value)| Self::rule(&key, &value))
-    }
 }
 
 impl Repair {
@@ -49,9 +38,9 @@ impl Repair {
         Some(Self::Rule { key, value, with: rules.collect() })
     }
 
-    /// The whole change with which Kafka fixed the bug. `None` if no model has the bug.
-    pub(crate) fn of_bug(bug: &Bug) -> Option<Self> {
-        bug.mutant.clone().map(Self::Mutant).or_else(|| Self::of_rules(bug.fixed_rules()))
+    /// The whole change that fixes the bug. `None` if no model has one.
+    pub(crate) fn of(bug: &Bug) -> Option<Self> {
+        bug.mutant.map(|mutant| Self::Mutant(mutant.to_owned())).or_else(|| Self::of_rules(bug.fixed_rules()))
     }
 
     /// The rules of Kafka's fix that the design lacks, if its rules have the bug.
@@ -63,10 +52,10 @@ impl Repair {
         }
         // A rule may still have the value of an earlier bug. A later value must stay.
         let is_buggy = |key: &str| {
-            fixed_bugs(config).flat_map(|any| &any.rules).any(|[other, buggy, _]| other == key && has(key, buggy))
+            fixed_bugs(config).flat_map(|any| &any.rules).any(|[other, buggy, _]| *other == key && has(key, buggy))
         };
         let has_bug = bug.rules.iter().any(|[key, buggy, _]| has(key, buggy));
-        let earlier = fixed_bugs(config).filter(|other| bug.builds_on.as_ref() == Some(&other.id));
+        let earlier = fixed_bugs(config).filter(|other| bug.builds_on.as_ref() == Some(&other.name));
         Self::of_rules(
             bug.fixed_rules().chain(earlier.flat_map(Bug::fixed_rules)).filter(|(key, _)| has_bug && is_buggy(key)),
         )
@@ -95,25 +84,21 @@ impl Repair {
     /// The bugs of Kafka's history whose fix is exactly this change, even if a user has put them into the design.
     pub(super) fn historic_bugs(&self, config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
         fixed_bugs(config).filter(|bug| {
-            Self::of_bug(bug).as_ref() == Some(self) && (bug.mutant.is_some() || Self::within(bug, config).is_some())
+            Self::of(bug).as_ref() == Some(self) && (bug.mutant.is_some() || Self::within(bug, config).is_some())
         })
     }
 
     /// True if the design has the bug's mutant or one of its rules, and this change replaces that.
     pub(super) fn removes(&self, bug: &'static Bug, config: &ResolvedConfig) -> bool {
         match self {
-            Self::Mutant(mutant) => bug.mutant.as_ref() == Some(mutant),
+            Self::Mutant(mutant) => bug.mutant == Some(mutant.as_str()),
             Self::Rule { key, .. } => Self::within(bug, config).is_some_and(|fix| fix.changes(key)),
         }
     }
 
-    pub(crate) fn of(finding: &Finding) -> Option<Self> {
-        finding.rule.map(|(key, value)| Self::rule(key, value))
-    }
-
     /// The findings that this change fixes.
-    pub(crate) fn findings(&self, protocol: &str) -> impl Iterator<Item = &'static Finding> {
-        FINDINGS.iter().filter(move |finding| finding.protocol == protocol && Self::of(finding).as_ref() == Some(self))
+    pub(crate) fn findings(&self, protocol: &str) -> impl Iterator<Item = &'static Bug> {
+        Bug::modelled_findings().filter(move |finding| finding.protocol == protocol && Self::of(finding).as_ref() == Some(self))
     }
 
     /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
@@ -169,7 +154,7 @@ impl Repair {
 }
 
 pub(super) fn fixed_bugs(config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
-    release_table().bugs.iter().filter(|bug| bug.protocol == config.model() && !bug.fixed.is_empty())
+    Bug::past().filter(|bug| bug.protocol == config.model() && !bug.fixed_in.is_empty())
 }
 
 /// Completes "It disappears".
@@ -193,10 +178,8 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
             Repair::Mutant(mutant) => {
                 let name = Name::of(&question.base);
                 // Without the mutant, the name can select other bounds. Kafka's fix keeps them.
-                match release_table()
-                    .bugs
-                    .iter()
-                    .find(|bug| bug.protocol == name.protocol && bug.mutant.as_ref() == Some(mutant))
+                match Bug::past()
+                    .find(|bug| bug.protocol == name.protocol && bug.mutant == Some(mutant.as_str()))
                 {
                     Some(bug) => question.rules.push((bug.key(), FIXED.to_owned())),
                     None => question.base = Name { mutant: None, ..name }.to_string(),
@@ -232,11 +215,10 @@ impl Repair {
         let Some([kafka, fixed]) = kafka_and_fixed(config) else { return Vec::new() };
         let name = Name::of(config.instance.name().split(':').next().unwrap_or_default());
         // A model can also show a finding of another model, and have its rule.
-        let is_shared = |finding: &Finding| {
-            Limit::all(config.model()).iter().any(|limit| limit.finding.as_deref() == Some(finding.name))
+        let is_shared = |finding: &Bug| {
+            Bug::limits_of(config.model()).iter().any(|limit| limit.attribution.finding == Some(finding.name))
         };
-        let known: Vec<_> = FINDINGS
-            .iter()
+        let known: Vec<_> = Bug::modelled_findings()
             .filter(|finding| finding.protocol == config.model() || is_shared(finding))
             .filter_map(Repair::of)
             .collect();

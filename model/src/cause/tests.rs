@@ -2,12 +2,12 @@
 
 use fencepost_engine::fair;
 use fencepost_engine::simulate::Random;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::FINDINGS;
+use fencepost_bugs::{Bug};
 
-use super::limits::Limits;
+use fencepost_bugs::limits::{KnownLimits, Scope};
 use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};
 
 fn all_names_exist(registry: &Registry, protocol: &str) {
@@ -22,7 +22,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let refusal = registry.configure(&super::repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
-    let Limits { harms, unrelated, except, deleted, limits } = Limits::of(protocol).expect("a file");
+    let KnownLimits { scope: Scope { harms, unrelated, except, deleted, .. }, limits, .. } = KnownLimits::of(protocol).expect("a file");
     // Only some configurations have an optional property.
     let own = registry.instances().filter(|instance| instance.name().starts_with(&format!("{protocol}/")));
     let fullest = own.chain([&model]).max_by_key(|instance| instance.properties().len()).expect("a configuration");
@@ -33,25 +33,26 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     listed.sort_unstable();
     assert!(limits.is_empty() || listed == properties, "`harms` of {protocol} must list each of {properties:?} once");
     for (id, trigger) in unrelated {
-        assert!(release_table().bugs.iter().any(|bug| bug.id == *id && bug.protocol == protocol), "{id}");
+        assert!(Bug::past().any(|bug| bug.name == *id && bug.protocol == protocol), "{id}");
         check(id, Trigger(trigger).names().collect(), &[]);
     }
     if !except.is_empty() {
         check("except", Trigger(except).names().collect(), &[]);
     }
     for (name, causes) in deleted {
-        let is_limit = |name: &String| limits.iter().any(|limit| limit.name() == *name);
+        let is_limit = |name: &String| limits.iter().any(|limit| limit.cause_name() == name);
         assert!(!is_limit(name) && is_limit(&causes[0]), "{name}");
         assert!(causes.iter().all(|cause| is_limit(cause) || cause.starts_with("rule-")), "{name}");
     }
     for limit in limits {
-        let rules = [&limit.fix, &limit.with, &limit.remains_with].map(Option::as_ref);
-        check(&limit.cause, limit.trigger().names().collect(), &rules);
-        assert!(harms.contains_key(&limit.harm), "{}: `{}`", limit.cause, limit.harm);
-        assert_eq!(limit.finding().map(|finding| finding.name), limit.finding.as_deref());
-        assert_eq!(limits.iter().filter(|other| other.name() == limit.name()).count(), 1, "{}", limit.name());
+        let rules = [limit.rule, limit.attribution.with, limit.attribution.remains_with];
+        let rules = rules.map(|rule| rule.map(|(key, value)| Repair::rule(key, value)));
+        check(limit.title, trigger_of(limit).names().collect(), &rules.each_ref().map(Option::as_ref));
+        assert!(harms.contains_key(limit.attribution.worst_harm), "{}: `{}`", limit.name, limit.attribution.worst_harm);
+        assert_eq!(limit.reporting_finding().map(|finding| finding.name), limit.attribution.finding);
+        assert_eq!(limits.iter().filter(|other| other.cause_name() == limit.cause_name()).count(), 1, "{}", limit.name);
     }
-    for finding in FINDINGS.iter().filter(|finding| finding.protocol == protocol) {
+    for finding in Bug::modelled_findings().filter(|finding| finding.protocol == protocol) {
         check(finding.name, trigger_of(finding).names().collect(), &[Repair::of(finding).as_ref()]);
         let model = registry.resolve(finding.configuration).expect("a configuration");
         let script = model.script(&finding.path.parse().expect("a path"));
@@ -59,7 +60,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let property = model.find_property(finding.properties[0]).expect("a property");
         let case = Diagnoser::quick(registry).case(question, property, &script).expect("a violation");
         let steps = case.events();
-        let mut triggered = FINDINGS.iter().filter(|other| other.rule == finding.rule);
+        let mut triggered = Bug::modelled_findings().filter(|other| other.rule == finding.rule);
         let first = triggered.find(|other| case.fits(other, &steps));
         assert_eq!(first.map(|first| first.name), Some(finding.name), "{steps:?}");
     }
@@ -76,7 +77,7 @@ fn every_name_exists_and_each_finding_has_its_trigger_and_conditions_on_its_path
 #[test]
 fn a_limit_explains_no_worse_harm_than_its_own() {
     let harms_of = |property| -> Vec<_> {
-        Limits::of("replication").expect("a file").violating(property).map(|limit| limit.harm.as_str()).collect()
+        KnownLimits::of("replication").expect("a file").violating(property).map(|limit| limit.attribution.worst_harm).collect()
     };
     assert!(harms_of("watermark-reaches-end").starts_with(&["stall"]) && harms_of("truncation-ends").contains(&"loss"));
     assert!(harms_of("no-acked-record-lost").iter().all(|harm| *harm == "loss"));
@@ -92,7 +93,7 @@ fn case_of(diagnoser: &Diagnoser<'_>, name: &str, property: &str, path: &str) ->
 }
 
 fn limit_of(cause: &Cause) -> &str {
-    cause.limit().map_or("", |limit| &limit.cause)
+    cause.limit().map_or("", |limit| limit.title)
 }
 
 /// The log is eligible, and loses to another. After plain shrinking, it is not even eligible.
@@ -142,7 +143,7 @@ fn a_forgotten_log_start_hides_the_events_of_a_limit_that_remains_with_its_fix()
 
     // These steps have the same events, but only a broken fix lets them fail with the rule.
     let broken = case_of(&diagnoser, &name.replace("fixed", "fixed+start-not-checkpointed"), "T6", "0/3/4/0/5/0");
-    assert!(super::Limit::fitting(&broken).any(|limit| limit.remains_with.is_some()));
+    assert!(super::fitting_limits(&broken).any(|limit| limit.attribution.remains_with.is_some()));
     assert!(diagnoser.diagnose(&broken).cause.is_new());
 }
 

@@ -1,4 +1,4 @@
-//! Patterns on the events of a path. `model/data/causes/README.md` gives the syntax.
+//! Patterns on the events of a path. `fixtures/bugs/limits/README.md` gives the syntax.
 
 /// The names of the events in a path's initial state, and then in each step.
 pub(crate) type Steps = [Vec<String>];

@@ -26,14 +26,14 @@ impl Diagnosis {
             }
             (Cause::FixedInKafka(bug, _), _) => {
                 // An id that is not a Jira issue names the fix.
-                let noun = if bug.id.starts_with("KAFKA-") { "Kafka bug " } else { "Kafka's bug before " };
+                let noun = if bug.name.starts_with("KAFKA-") { "Kafka bug " } else { "Kafka's bug before " };
                 let name = format!("{}{}", if bug.is_withdrawn() { "" } else { noun }, bug.label());
                 let change = if bug.is_withdrawn() { "has a planted bug that resembles" } else { "lacks the fix of" };
-                let undone = |_| format!("{violated}, because the design {change} {}", bug.id);
+                let undone = |_| format!("{violated}, because the design {change} {}", bug.name);
                 (name.clone(), format!("{}: {}", self.undone.as_ref().map_or(name, undone), bug.title))
             }
             (Cause::Limit(limit), _) => {
-                let name = limit.report.as_ref().map_or_default(|report| format!(" [{}]", report.name));
+                let name = if limit.is_reported() { format!(" [{}]", limit.name) } else { String::new() };
                 (format!("a known limit. {}", limit.cause), format!("Known limit: {}{name}", limit.cause))
             }
             (Cause::Permitted(when), _) => {
@@ -56,13 +56,13 @@ impl Diagnosis {
     /// The name under which users know the cause.
     pub(crate) fn label(&self) -> Option<String> {
         let known = self.known()?;
-        let report = || Some(known.limit()?.report.as_ref()?.name.clone());
+        let report = || known.limit().filter(|limit| limit.is_reported()).map(|limit| limit.name.to_owned());
         known.reported_finding().map(|one| one.name.to_owned()).or_else(report).or_else(|| self.known_name())
     }
 
     /// The name after `fails because`. Returns `None` if a file has no name for the cause, or must not blame its release.
     pub(crate) fn name_in_file(&self) -> Option<String> {
-        let bug = self.kafka_bug().filter(|bug| !bug.is_withdrawn()).map(|bug| bug.id.clone());
+        let bug = self.kafka_bug().filter(|bug| !bug.is_withdrawn()).map(|bug| bug.name.to_owned());
         let has_name = !self.came_later && !matches!(self.cause, Cause::Several | Cause::Unknown);
         bug.or_else(|| has_name.then(|| self.name()))
     }
@@ -75,7 +75,7 @@ impl Diagnosis {
             ("cause", json!((!self.came_later).then(|| self.name()))),
             ("came_later", json!(self.came_later.then_some(true))),
             ("finding", json!(known.reported_finding().map(|finding| finding.name))),
-            ("kafka_bug", json!(bug.map(|bug| &bug.id))),
+            ("kafka_bug", json!(bug.map(|bug| &bug.name))),
             ("known_limit", json!(known.limit().map(|limit| &limit.cause))),
             ("permitted", json!(known.permitted())),
         ]
@@ -87,10 +87,10 @@ impl Cause {
     pub(crate) fn name(&self, property: &str) -> String {
         match self {
             Self::Finding(finding) => finding.name.to_owned(),
-            Self::FixedInKafka(bug, _) => bug.id.clone(),
+            Self::FixedInKafka(bug, _) => bug.name.to_owned(),
             Self::Design(Repair::Mutant(mutant)) => mutant.clone(),
             Self::Design(Repair::Rule { key, .. }) => format!("rule-{key}"),
-            Self::Limit(limit) => limit.name(),
+            Self::Limit(limit) => limit.cause_name().to_owned(),
             Self::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),
             Self::Several | Self::Unknown => property.to_owned(),
         }

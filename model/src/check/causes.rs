@@ -5,34 +5,36 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
+use fencepost_bugs::limits::KnownLimits;
+use fencepost_bugs::Status;
 use fencepost_engine::limits::StopReason;
-use fencepost_fixtures::variants::design::{Fix, is_part_of};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::design::{is_part_of};
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
-use fencepost_registry::release::fixes;
 use fencepost_registry::{Registry, UnknownName};
 
-use crate::bugs::Known;
-use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Limit, Repair, repaired};
+use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String> {
-    if let Some(Known::Limit(limit, protocol)) = Known::named(given)
-        && protocol == config.model()
+    if let Some(limit) = Bug::named(given)
+        && limit.status == Status::Limit
+        && limit.protocol == config.model()
     {
-        return vec![limit.name()];
+        return vec![limit.cause_name().to_owned()];
     }
-    Fix::named(fixes(), given).iter().filter(|fix| fix.model == config.model()).map(|fix| fix.name.to_owned()).collect()
+    Bug::among(Bug::of_kafka(), given).iter().filter(|fix| fix.protocol == config.model()).map(|fix| fix.name.to_owned()).collect()
 }
 
 /// Checks a name that a user has written, and returns the causes that it selects. The design need not have them.
 pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry) -> Result<Vec<String>, UnknownName> {
-    let successors = Limit::successors(given);
+    let successors = KnownLimits::successors(given);
     let own = if successors.is_empty() { bugs_of_model(given, config) } else { successors.to_vec() };
     if !own.is_empty() {
         return Ok(own);
     }
-    let mut names: Vec<_> = Known::all().map(Known::cause_name).collect();
+    let mut names: Vec<_> = Bug::all().map(|bug| bug.cause_name().to_owned()).collect();
     names.extend(config.rules.iter().map(|rule| format!("rule-{}", rule.name)));
     names.extend(Repair::all(config).into_iter().map(|repair| Cause::Design(repair).name("")));
     for instance in registry.instances().filter(|instance| Name::of(instance.name()).protocol == config.protocol) {
@@ -41,7 +43,7 @@ pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry)
     }
     let exact = names.iter().find(|name| name.eq_ignore_ascii_case(given)).cloned();
     exact
-        .or_else(|| Known::named(given).map(Known::cause_name))
+        .or_else(|| Bug::named(given).map(|bug| bug.cause_name().to_owned()))
         .map(|name| vec![name])
         .ok_or_else(|| UnknownName::new("cause", given, names.into_iter()))
 }

@@ -1,7 +1,7 @@
 //! The findings that break a property in a release, although it holds within the bounds of one run.
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
 
 use super::outcome::Run;
 use crate::bugs::Presence;
@@ -13,12 +13,12 @@ impl Run {
         if !self.unviolated.as_ref().is_some_and(|rest| rest.throughout().any(|holds| holds == id)) {
             return Vec::new();
         }
-        let breaks = |finding: &&Finding| {
+        let breaks = |finding: &&Bug| {
             finding.protocol == self.instance.model()
                 && finding.properties.contains(&id)
                 && matches!(Presence::of(finding, release), Presence::Present(_))
         };
-        Finding::all().filter(breaks).map(|finding| finding.name).collect()
+        Bug::findings().filter(breaks).map(|finding| finding.name).collect()
     }
 
     /// If the user has named a release: the id of each property that holds only within these bounds, with its findings.

@@ -7,7 +7,7 @@ use fencepost_registry::{Registry, UnknownName, matches};
 use fencepost_run::ledger::Conclusion;
 
 use super::checkout;
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
 use crate::error::CliError;
 use crate::export::verify::{Prove, verify};
 use crate::export::{self, bugs};
@@ -102,7 +102,7 @@ impl Arguments {
 
 struct Selected<'a> {
     /// Each name with its bugs.
-    named: Vec<(&'a str, Vec<Known>)>,
+    named: Vec<(&'a str, Vec<&'static Bug>)>,
     globs: Vec<String>,
 }
 
@@ -120,7 +120,7 @@ impl<'a> Selected<'a> {
             } else if let Some(text) = mentions(argument, registry) {
                 return Err(CliError::Invalid(text));
             } else if !argument.contains(['/', '*', '?']) && !is_protocol(argument) {
-                return Err(UnknownName::new("bug or trace id", argument, Known::all().map(Known::name)).into());
+                return Err(UnknownName::new("bug or trace id", argument, Bug::all().map(|bug| bug.name.to_owned())).into());
             } else {
                 sorted.globs.push(argument.clone());
             }

@@ -5,16 +5,18 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use fencepost_bugs::Status;
 use fencepost_engine::keys::About;
 use fencepost_fixtures::program::{Encoding, decode, printable, read_bytes};
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::config::{Question, key_and_value};
-use fencepost_registry::findings::{Finding, terms};
+use fencepost_bugs::{Bug};
+use fencepost_registry::{terms};
 use fencepost_registry::{GENERAL, Registry, UnknownName};
 use fencepost_run::{Outputs, UNFINISHED, write_interim_report, write_report};
 
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
-use crate::bugs::{Known, Match};
+use crate::bugs::{Match};
 use crate::embedded::Model;
 use crate::error::CliError;
 use crate::render::unmodelled::mentions;
@@ -77,7 +79,7 @@ enum Format {
 
 impl Arguments {
     pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
-        if Finding::all().all(|finding| registry.finding(finding.name).is_none()) {
+        if Bug::findings().all(|finding| registry.finding(finding.name).is_none()) {
             return Err(CliError::Usage("this program has no findings"));
         }
         if self.markdown {
@@ -104,14 +106,14 @@ impl Arguments {
         })?;
         given.settings.warnings.iter().for_each(|warning| warn(warning));
         let is_wanted =
-            |bug: Known| self.words.is_empty() || matches.iter().any(|found| found.bug.name() == bug.name());
+            |bug: &'static Bug| self.words.is_empty() || matches.iter().any(|found| found.bug.name == bug.name);
         let assess = |release: &KafkaRelease| Assessment::new([*release, releases[0]], &given, &is_wanted);
         let assessments: Vec<_> = releases.iter().map(assess).collect();
         let saved = if self.json.is_some() { save(json::report(&assessments, &given)) } else { Ok(()) };
         let usual = if io::stdout().is_terminal() { Format::Actions } else { Format::Full };
         let text = match (self.format.unwrap_or(usual), &matches[..]) {
-            (Format::Report, [Match { bug: Known::Finding(finding), .. }]) => jira::report(finding),
-            (Format::Report, [Match { bug: Known::Fixed(bug), .. }]) => jira::backport(bug),
+            (Format::Report, [Match { bug, .. }]) if bug.status == Status::Finding => jira::report(bug),
+            (Format::Report, [Match { bug, .. }]) => jira::backport(bug),
             (Format::Report, _) => unreachable!("`matches` has checked that"),
             (_, []) if !self.words.is_empty() => mentioned,
             (Format::Actions, []) => actions::report(&assessments, &given),
@@ -146,14 +148,13 @@ impl Arguments {
                         "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
                     )
                 }
-                None if is_name => UnknownName::new("finding", &text, Known::all().map(Known::name)).to_string(),
+                None if is_name => UnknownName::new("finding", &text, Bug::all().map(|bug| bug.name.to_owned())).to_string(),
                 None => "no known bug has these words or this symptom; try fewer words".to_owned(),
             };
             return Err(CliError::Invalid(message));
         }
         let has_report = match matches[..] {
-            [Match { bug: Known::Finding(_), .. }] => true,
-            [Match { bug: Known::Fixed(bug), .. }] => !bug.backport_request.is_empty(),
+            [Match { bug, .. }] => bug.status == Status::Finding || !bug.backport_request.is_empty(),
             _ => false,
         };
         if self.format == Some(Format::Report) && !has_report {
@@ -266,7 +267,7 @@ fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About
 fn idle_switch(name: &str, value: &str, bounds: &[Bound]) -> Option<String> {
     let rules_out = |bound: &Bound| {
         let value_of = |key: &str| (key == bound.key).then(|| bound.value.clone());
-        Finding::all().any(|one| one.protocol == bound.protocol && !terms::meet(one.needs, &value_of))
+        Bug::findings().any(|one| one.protocol == bound.protocol && !terms::meet(one.needs, &value_of))
     };
     let switch = Model::named(bounds.first()?.protocol)?.off_if.first();
     let hint = switch.map_or_default(|switch| format!("; that model's findings are ruled out if {switch}"));

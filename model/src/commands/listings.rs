@@ -6,7 +6,7 @@ use std::io::IsTerminal;
 
 use clap::Args;
 use fencepost_engine::keys::text;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::{Entry, Registry, UnknownName};
 
@@ -107,7 +107,7 @@ fn limits_of(variant: &str, values: &serde_json::Value, entry: &Entry) -> String
         let (failing, names) = (rows.iter().filter(|row| !row.fails.is_empty()).count(), names.join(", "));
         let _ = write!(summary, " {failing} of its {} recorded configurations still fail: {names}.", rows.len());
     }
-    let rules = Finding::all().filter(|one| one.patch_withdrawn.is_some()).filter_map(|one| one.rule);
+    let rules = Bug::findings().filter(|one| one.patch_withdrawn.is_some()).filter_map(|one| one.rule);
     let own: BTreeSet<_> = rules.filter(|(key, value)| text(&values[key]) == *value).map(|(key, _)| key).collect();
     if !own.is_empty() {
         let _ = write!(summary, " The patches for these rules are withdrawn: {}.", Vec::from_iter(own).join(", "));

@@ -11,7 +11,7 @@ use fencepost_engine::program;
 use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
 use crate::cause::{Diagnoser, Length, Mistake, ViolatingPath};
 use crate::check::length;
 use crate::check::scope::Unviolated;
@@ -105,13 +105,13 @@ impl Arguments {
         let name = self.what.split(':').next().unwrap_or_default();
         let named = selection::known(name, registry).into_iter().filter_map(NamedBug::of);
         let mut named: Vec<_> = named.filter_map(|bug| bug.past()).collect();
-        named.truncate(if Known::named(name).is_some() { 1 } else { named.len() });
+        named.truncate(if Bug::named(name).is_some() { 1 } else { named.len() });
         // A bug's own steps have this sentence below their title, and a page has it too.
         let has_title = self.what == name && self.is_plain() && self.steps.is_empty() && self.column.is_none();
         let code = self.show_named(registry)?;
         for bug in named {
             match self.format {
-                Format::Text if !has_title => print(paragraph(&format!("{}: {}", bug.id, run_or_read(bug))))?,
+                Format::Text if !has_title => print(paragraph(&format!("{}: {}", bug.name, run_or_read(bug))))?,
                 Format::Mermaid | Format::Svg if bug.is_withdrawn() => warn(&run_or_read(bug)),
                 _ => {}
             }
@@ -140,7 +140,7 @@ impl Arguments {
             bugs = selection::modelled(&self.what, bugs, registry)?.iter().map(|bug| bug.known).collect();
         }
         // A picture holds one bug.
-        let shows_all = matches!(self.format, Format::Text | Format::Yaml) && Known::named(&self.what).is_none();
+        let shows_all = matches!(self.format, Format::Text | Format::Yaml) && Bug::named(&self.what).is_none();
         let ((shown, others), mut code) = (bugs.split_at(if shows_all { bugs.len() } else { 1 }), 0);
         for (index, bug) in shown.iter().enumerate() {
             if index > 0 {

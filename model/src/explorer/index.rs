@@ -1,10 +1,10 @@
 //! The rows of the index: one per bug, with the findings first and by rank. A row's names work in the search and as addresses.
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::bug_names::normalized;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::names::{normalized};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug, Status};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::catalogue::{Counterexample, Group};
 use super::manual;
-use crate::bugs::{Known, Presence};
+use crate::bugs::{Presence};
 use crate::route::{self, Design, NamedBug, Proposal, bugs_named, designs};
 
 /// The ranks of a row's names. A name that several rows share means the one with the lowest rank, as it does in the
@@ -22,7 +22,7 @@ const PAST_BUGS_ALIAS: usize = 1_000;
 const TITLE: usize = 2_000;
 
 #[derive(Serialize)]
-pub(super) struct Bug<'a> {
+pub(super) struct IndexRow<'a> {
     group: Group,
     name: &'a str,
     title: &'a str,
@@ -49,7 +49,7 @@ pub(super) struct Bug<'a> {
 /// A row of the overview that `check` prints.
 #[derive(Serialize)]
 pub(super) struct Summary<'a> {
-    fix: &'a str,
+    fix: String,
     releases: String,
     harm: &'a str,
     show: &'a str,
@@ -60,7 +60,7 @@ pub(super) struct Summary<'a> {
 pub(super) fn overview<'a>(entries: &'a [Counterexample], registry: &Registry) -> Vec<(&'a str, Vec<Summary<'a>>)> {
     let row = |Design { harm, show, .. }: &'a Design| {
         let bug = *bugs_named(show, registry).first()?;
-        let (name, (releases, fix)) = (bug.name(), route::releases_and_fix(bug));
+        let (name, (releases, fix)) = (bug.name, route::releases_and_fix(bug));
         let page = entries.iter().find(|entry| entry.name == name)?;
         Some(Summary { fix, releases, harm, show, slug: &page.slug })
     };
@@ -72,7 +72,7 @@ pub(super) fn overview<'a>(entries: &'a [Counterexample], registry: &Registry) -
 }
 
 /// Keeps a bug with one page in the overview, and any other in the table.
-pub(super) fn list_once(overview: &mut Vec<(&str, Vec<Summary<'_>>)>, bugs: &mut Vec<Bug<'_>>) {
+pub(super) fn list_once(overview: &mut Vec<(&str, Vec<Summary<'_>>)>, bugs: &mut Vec<IndexRow<'_>>) {
     for (_, rows) in overview.iter_mut() {
         rows.retain(|row| {
             let own = bugs.iter().position(|bug| matches!(bug.counterexamples[..], [only] if only.slug == row.slug));
@@ -84,7 +84,7 @@ pub(super) fn list_once(overview: &mut Vec<(&str, Vec<Summary<'_>>)>, bugs: &mut
 
 /// The choices of the filter, the latest first.
 pub(super) fn releases() -> Vec<KafkaRelease> {
-    let seen = Finding::all().flat_map(|finding| finding.classes.iter().chain(finding.cluster));
+    let seen = Bug::findings().flat_map(|finding| finding.classes.iter().chain(&finding.cluster));
     let mut all: Vec<_> = seen.filter_map(|name| KafkaRelease::named(name)).chain(KafkaRelease::lines()).collect();
     all.extend(&release_table().replayed);
     all.sort_unstable_by(|one, other| other.cmp(one));
@@ -93,10 +93,10 @@ pub(super) fn releases() -> Vec<KafkaRelease> {
 }
 
 /// The releases under which the filter lists a finding.
-fn releases_of(finding: &Finding, all: &[KafkaRelease]) -> Vec<String> {
+fn releases_of(finding: &Bug, all: &[KafkaRelease]) -> Vec<String> {
     let is_absent = |release| matches!(Presence::recorded(finding, release), Presence::Absent(..));
     all.iter()
-        .filter(|release| finding.can_be_in(**release) && !is_absent(**release))
+        .filter(|release| finding.affects(**release) && !is_absent(**release))
         .map(ToString::to_string)
         .collect()
 }
@@ -124,7 +124,7 @@ pub(super) fn key(name: &str) -> String {
 }
 
 /// The link of the row with this name or title, or that of its counterexample with this name.
-pub(super) fn link_named(name: &str, bugs: &[Bug<'_>]) -> Option<String> {
+pub(super) fn link_named(name: &str, bugs: &[IndexRow<'_>]) -> Option<String> {
     let wanted = key(name);
     let names = bugs.iter().flat_map(|bug| bug.names.iter().map(move |(own, rank)| (own, rank, bug)));
     let (.., bug) = names.filter(|(own, ..)| **own == wanted).min_by_key(|(_, rank, _)| **rank)?;
@@ -135,10 +135,10 @@ pub(super) fn link_named(name: &str, bugs: &[Bug<'_>]) -> Option<String> {
 /// `findings` are those that get a row. A `complete` index also lists the bugs of Kafka's history that no model shows.
 pub(super) fn bugs<'a>(
     entries: &'a [Counterexample],
-    findings: &[&'static Finding],
+    findings: &[&'static Bug],
     complete: bool,
     registry: &Registry,
-) -> Vec<Bug<'a>> {
+) -> Vec<IndexRow<'a>> {
     let releases = releases();
     let mut by_bug = IndexMap::<&str, Vec<_>>::new();
     for entry in entries {
@@ -147,9 +147,9 @@ pub(super) fn bugs<'a>(
     let mut all = Vec::new();
     for finding in findings {
         let words = [finding.cause, finding.conditions, finding.actual].into_iter().chain(finding.other_names());
-        all.push(Bug {
+        all.push(IndexRow {
             impact: Some(finding.impact),
-            symptoms: finding.symptoms,
+            symptoms: &finding.symptoms,
             same_cause_as: finding.same_cause_as.map(|_| finding.lead().title),
             counts: finding.counts_as_bug(),
             words: words.chain(finding.related.iter().copied()).collect::<Vec<_>>().join(" "),
@@ -157,27 +157,27 @@ pub(super) fn bugs<'a>(
             page: Some(manual::link(finding)),
             releases: releases_of(finding, &releases),
             counterexamples: by_bug.shift_remove(finding.name).unwrap_or_default(),
-            ..Bug::new(Group::Finding, finding.name, finding.title, finding.protocol)
+            ..IndexRow::new(Group::Finding, finding.name, finding.title, finding.protocol)
         });
     }
     all.extend(by_bug.into_values().map(|counterexamples| {
         let first = counterexamples[0];
-        Bug {
+        IndexRow {
             impact: first.finding.map(|finding| finding.impact),
-            symptoms: first.finding.map_or(&[], |finding| finding.symptoms),
+            symptoms: first.finding.map_or(&[], |finding| &finding.symptoms),
             page: first.finding.map(manual::link),
             releases: releases_of_design(first, &releases),
             counterexamples,
-            ..Bug::new(first.group, &first.name, &first.title, &first.protocol)
+            ..IndexRow::new(first.group, &first.name, &first.title, &first.protocol)
         }
     }));
-    let has_no_model = |bug: &&'static _| complete && !findings.is_empty() && NamedBug::of(Known::Fixed(bug)).is_none();
-    all.extend(release_table().bugs.iter().filter(has_no_model).map(|bug| Bug {
+    let has_no_model = |bug: &&'static _| complete && !findings.is_empty() && NamedBug::of(bug).is_none();
+    all.extend(Bug::past().filter(has_no_model).map(|bug| IndexRow {
         impact: Some(bug.impact.trim_end_matches('.')),
         words: bug.names.join(" "),
-        link: format!("index.html#search={}", normalized(&bug.id)),
+        link: format!("index.html#search={}", normalized(&bug.name)),
         releases: releases.iter().filter(|release| bug.affects(**release)).map(ToString::to_string).collect(),
-        ..Bug::new(Group::History, &bug.id, &bug.title, &bug.protocol)
+        ..IndexRow::new(Group::History, &bug.name, &bug.title, &bug.protocol)
     }));
     for bug in &mut all {
         if let Some(first) = bug.counterexamples.first() {
@@ -190,23 +190,23 @@ pub(super) fn bugs<'a>(
     all
 }
 
-fn add_names(bugs: &mut [Bug<'_>], registry: &Registry) {
-    let mut names = IndexMap::<String, Vec<(String, usize)>>::new();
-    for known in Known::all() {
-        let mut own = vec![(known.name(), OWN_NAME), (known.cause_name(), OWN_NAME), (known.title().to_owned(), TITLE)];
-        let mut row = known.name();
-        match known {
-            Known::Finding(finding) => {
-                own.extend(finding.other_names().map(|name| (name.to_owned(), 1 + usize::from(finding.rank))));
+fn add_names(bugs: &mut [IndexRow<'_>], registry: &Registry) {
+    let mut names = IndexMap::<&str, Vec<(&str, usize)>>::new();
+    for known in Bug::all() {
+        let mut own = vec![(known.name, OWN_NAME), (known.cause_name(), OWN_NAME), (known.title, TITLE)];
+        let mut row = known.name;
+        match known.status {
+            Status::Finding => {
+                own.extend(known.other_names().map(|name| (name, 1 + usize::from(known.rank))));
             }
-            Known::Fixed(bug) => own.extend(bug.names.iter().map(|name| (name.clone(), PAST_BUGS_ALIAS))),
-            Known::Limit(limit, _) => row = limit.finding().map_or(row, |finding| finding.name.to_owned()),
+            Status::Past => own.extend(known.other_names().map(|name| (name, PAST_BUGS_ALIAS))),
+            Status::Limit => row = known.attribution.finding.unwrap_or(row),
         }
         names.entry(row).or_default().extend(own);
     }
     for Design { harm, show, .. } in designs().overview.values().flatten() {
         if let Some(bug) = bugs_named(show, registry).first() {
-            names.entry(bug.name()).or_default().push((harm.clone(), TITLE));
+            names.entry(bug.name).or_default().push((harm, TITLE));
         }
     }
     let proposed: Vec<_> =
@@ -214,19 +214,19 @@ fn add_names(bugs: &mut [Bug<'_>], registry: &Registry) {
     for bug in bugs {
         let mut own = names.get(bug.name).cloned().unwrap_or_default();
         bug.words.extend(own.iter().flat_map(|(name, _)| [" ", name]));
-        own.push((bug.title.to_owned(), TITLE));
+        own.push((bug.title, TITLE));
         for one in &bug.counterexamples {
-            own.extend([&one.name, &one.slug, &one.title].map(|name| (name.clone(), TITLE)));
+            own.extend([&one.name, &one.slug, &one.title].map(|name| (name.as_str(), TITLE)));
             let designs = proposed.iter().filter(|(_, design)| design.configuration == one.configuration);
-            own.extend(designs.map(|(name, _)| ((*name).to_owned(), TITLE)));
+            own.extend(designs.map(|(name, _)| (*name, TITLE)));
         }
-        bug.names = own.into_iter().map(|(name, rank)| (key(&name), rank)).collect();
+        bug.names = own.into_iter().map(|(name, rank)| (key(name), rank)).collect();
         bug.names.sort();
         bug.names.dedup_by(|later, first| later.0 == first.0);
     }
 }
 
-impl<'a> Bug<'a> {
+impl<'a> IndexRow<'a> {
     fn new(group: Group, name: &'a str, title: &'a str, protocol: &'a str) -> Self {
         let (impact, symptoms, same_cause_as, counts, words, names, link, page, releases, counterexamples) =
             Default::default();

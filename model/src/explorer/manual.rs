@@ -1,23 +1,23 @@
 //! The findings' pages of the manual as HTML, so that a counterexample can link to its finding without a network.
 
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 /// The name and the text of each file in `docs/findings`.
 static PAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/finding_pages.rs"));
 
 /// The file name and the route of a finding's page. Several findings can share one.
-pub(crate) fn file(finding: &Finding) -> String {
+pub(crate) fn file(finding: &Bug) -> String {
     format!("finding-{}.html", finding.page_file().trim_end_matches(".md"))
 }
 
-pub(super) fn link(finding: &Finding) -> String {
+pub(super) fn link(finding: &Bug) -> String {
     let is_shared = finding.page_file() != format!("{}.md", finding.name);
     if is_shared { format!("{}#{}", file(finding), finding.name) } else { file(finding) }
 }
 
 /// The body of a finding's page. A link to another page of the manual stays only if that belongs to one of `written`.
-pub(super) fn body(finding: &Finding, written: &[&Finding]) -> String {
+pub(super) fn body(finding: &Bug, written: &[&Bug]) -> String {
     let title = finding.title;
     let without_page = format!("# {title}\n\n{}\n\n{}\n\nSee `{}`.", finding.conditions, finding.cause, finding.page());
     let text = PAGES.iter().find(|(name, _)| *name == finding.page_file()).map_or(&*without_page, |(_, text)| text);

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use fencepost_engine::program;
 use fencepost_engine::timeline;
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::OWN_MODEL;
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 use minijinja::syntax::SyntaxConfig;
@@ -33,7 +33,7 @@ pub(crate) const ASSETS: [(&str, &str); 2] =
     [("gallery.css", include_str!("web/gallery.css")), ("gallery.js", include_str!("web/gallery.js"))];
 
 /// Each setup in which a release has shown the finding, with those releases.
-fn reproductions(finding: &Finding) -> Vec<String> {
+fn reproductions(finding: &Bug) -> Vec<String> {
     let setups = Setup::showing(finding).into_iter().filter(|(_, releases)| !releases.is_empty());
     let names = |releases: &[KafkaRelease]| releases.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
     setups.map(|(setup, releases)| format!("{setup} ({})", names(&releases))).collect()
@@ -88,7 +88,7 @@ impl<'a> Pages<'a> {
     pub(crate) fn index(
         &self,
         (entries, plain): (&[Counterexample], &[PlainRun]),
-        findings: &[&'static Finding],
+        findings: &[&'static Bug],
         complete: bool,
         question: Option<String>,
     ) -> String {
@@ -116,7 +116,7 @@ impl<'a> Pages<'a> {
     }
 
     /// A finding's page of the manual. `written` are the findings that have one, and `entries` all counterexamples.
-    pub(crate) fn finding(&self, finding: &Finding, written: &[&Finding], entries: &[Counterexample]) -> String {
+    pub(crate) fn finding(&self, finding: &Bug, written: &[&Bug], entries: &[Counterexample]) -> String {
         let is_its_own = |entry: &&Counterexample| {
             entry.named.as_ref().and_then(NamedBug::finding).is_some_and(|one| one.page_file() == finding.page_file())
         };
@@ -180,7 +180,7 @@ impl<'a> Pages<'a> {
             context! { design => &fix.design, violates => fix.timeline.verdict(property).is_some(), unchecked }
         });
         let finding = entry.finding.map(|finding| {
-            context! { name => finding.name, reproductions => reproductions(finding), notes => Serde(finding), page => manual::link(finding) }
+            context! { name => finding.name, reproductions => reproductions(finding), notes => Serde(notes(finding)), page => manual::link(finding) }
         });
         let (yaml, no_trace) = match entry.yaml(&shortest, self.1) {
             Ok(yaml) => (Some(yaml), None),
@@ -250,4 +250,13 @@ fn why_left(
         one.words(Length::Long).or_else(|| Some(format!("It does not happen {}", one.cause.repair()?)))
     });
     format!("{relation} {}.", cause.as_deref().unwrap_or("Its cause has no name").trim_end_matches('.'))
+}
+
+/// The texts of a finding that its page shows.
+fn notes(finding: &Bug) -> serde_json::Value {
+    serde_json::json!({
+        "symptoms": finding.symptoms, "cause": finding.cause, "conditions": finding.conditions, "related": finding.related,
+        "upstream": finding.upstream, "searched": finding.searched, "workaround": finding.workaround, "fix": finding.fix,
+        "patch_review": finding.patch_review, "patch_withdrawn": finding.patch_withdrawn, "demo": finding.demo,
+    })
 }

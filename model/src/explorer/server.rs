@@ -35,7 +35,7 @@ use super::pages::{Mode, Pages};
 use super::proxy::View;
 use super::search::{LimitFlags, Search};
 use super::{index, manual};
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{NamedBug, Violation, bugs_named};
 
@@ -242,7 +242,7 @@ impl Site<'_> {
         let plain = || self.plain.iter().find(|run| run.slug == name);
         let slug = own().or_else(|| Some(self.bug_named(name)?.slug)).or_else(|| Some(plain()?.slug.clone()));
         let finding = || match bugs_named(name.trim_start_matches("finding-"), self.registry)[..] {
-            [Known::Finding(finding), ..] => Some(manual::link(finding)),
+            [first, ..] => first.as_finding().map(manual::link),
             _ => None,
         };
         let rows = || index::bugs(entries, &listed_findings(entries, true), true, self.registry);

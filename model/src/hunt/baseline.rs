@@ -251,7 +251,7 @@ impl Hunt<'_> {
         let (own, finding) = (name(cause, case), cause.reported_finding());
         let paths = self.stored.iter().filter(|one| one.about == own || finding.is_some_and(|it| it.name == one.about));
         // Without a later fix, a finding's steps can reach only another of its harms.
-        let harms = cause.finding().into_iter().flat_map(|finding| finding.properties);
+        let harms = cause.finding().into_iter().flat_map(|finding| &finding.properties);
         let harms: Vec<_> = harms.filter_map(|id| self.design.instance.find_property(id).ok()).collect();
         let mut replayed = paths.filter_map(|stored| {
             let bounds = self.own_bounds(stored);

@@ -49,6 +49,7 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
+use fencepost_bugs::Bug;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
@@ -393,7 +394,7 @@ impl<'a> Hunt<'a> {
         }
         for all in [&mut entries, &mut fixed] {
             all.sort_by_key(|entry| {
-                let place = entry.cause().finding().map(fencepost_registry::findings::Finding::rank);
+                let place = entry.cause().finding().map(fencepost_bugs::Bug::rank);
                 let remoteness = entry.is_new().then(|| (!entry.is_added(), !entry.cause().is_new()));
                 (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
             });

@@ -7,9 +7,9 @@ use std::time::{Duration, Instant};
 use fencepost_engine::keys::text;
 use fencepost_engine::path::Indices;
 use fencepost_engine::script::Script;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_registry::findings::{FINDINGS, Finding};
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
 use indexmap::IndexMap;
@@ -91,7 +91,7 @@ impl Stored {
             let path: Indices = path.parse().expect("a stored path is valid");
             load(about, configuration, property, &|_| Some(path.clone()))
         };
-        let findings = FINDINGS.iter().filter(|finding| finding.protocol == protocol);
+        let findings = Bug::modelled_findings().filter(|finding| finding.protocol == protocol);
         let findings = findings.map(|one| counterexample(one.name, one.configuration, one.properties[0], one.path));
         let others = records(model)
             .into_iter()
@@ -166,7 +166,7 @@ impl Hunt<'_> {
             let case = stored.case(&self.diagnoser, question.clone());
             if let Some(script) = &stored.script {
                 // In another design, a finding's path may reach only a milder harm of that finding.
-                let finding = Finding::named(&stored.about).filter(|_| case.is_none());
+                let finding = Bug::modelled_finding(&stored.about).filter(|_| case.is_none());
                 for other in stored
                     .other_violations(&config)
                     .filter_map(|one| self.diagnoser.case(question.clone(), one, script))
@@ -218,7 +218,7 @@ impl Hunt<'_> {
 
     /// A path ends at one harm. If `--until` names another property of its finding, searches the path's bounds for that.
     fn wanted_violation(&self, stored: &Stored, case: &Case) -> Option<Case> {
-        let (instance, finding) = (&case.config.instance, Finding::named(&stored.about)?);
+        let (instance, finding) = (&case.config.instance, Bug::modelled_finding(&stored.about)?);
         let id = finding.properties[1..]
             .iter()
             .find(|id| self.wanted.iter().any(|name| name == instance.property_name(id)))?;
@@ -304,7 +304,7 @@ impl Hunt<'_> {
     /// True if the path is about the cause of `--until`, the user's mutant or one of the user's rules.
     fn is_asked_for(&self, stored: &Stored) -> bool {
         let about = Some(stored.about.as_str());
-        let fix = Finding::named(&stored.about).and_then(|finding| finding.rule);
+        let fix = Bug::modelled_finding(&stored.about).and_then(|finding| finding.rule);
         let mutant = Name::of(&self.question.base).mutant;
         let has_changed = |rule: &str| self.design.changed_rules.iter().any(|(key, _)| key == rule);
         let is_undone = |bug: &Bug| {
@@ -314,13 +314,13 @@ impl Hunt<'_> {
         };
         self.wanted.contains(&stored.about)
             || mutant == about
-            || release_table().bugs.iter().any(|bug| bug.id == stored.about && is_undone(bug))
+            || Bug::past().any(|bug| bug.name == stored.about && is_undone(bug))
             || self.design.changed_rules.iter().any(|(key, value)| stored.about.split_once('=') == Some((key, value)))
             || fix.is_some_and(|(key, _)| has_changed(key)) && self.lacks_fix(stored)
     }
 
     fn lacks_fix(&self, stored: &Stored) -> bool {
-        Finding::named(&stored.about).and_then(Repair::of).is_some_and(|fix| self.repairs.contains(&fix))
+        Bug::modelled_finding(&stored.about).and_then(Repair::of).is_some_and(|fix| self.repairs.contains(&fix))
     }
 }
 

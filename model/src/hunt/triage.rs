@@ -7,18 +7,19 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
+use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::events::Observed;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::{effort, fair};
 use fencepost_registry::UnknownName;
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 
 use super::Hunt;
 use super::baseline::{Compared, Effect};
 use super::plan::Change;
-use crate::cause::{Case, Cause, Diagnosis, Limit, Repair, harm_rank, repaired, trigger_of};
+use crate::cause::{Case, Cause, Diagnosis, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::bugs_of_model;
 use crate::check::counterexample::Counterexample;
 
@@ -84,10 +85,10 @@ impl Entry {
 
     /// True if the cause is that of this finding, which has no rule or path of its own in the model.
     pub(super) fn stands_for(&self, name: &str) -> bool {
-        let finding = self.cause().limit().and_then(Limit::finding);
+        let finding = self.cause().limit().and_then(Bug::reporting_finding);
         finding.is_some_and(|finding| {
             finding.name == name
-                && !FINDINGS.iter().any(|own| own.name == name && own.protocol == self.case.config.model())
+                && !Bug::modelled_findings().any(|own| own.name == name && own.protocol == self.case.config.model())
         })
     }
 
@@ -117,7 +118,7 @@ impl Entry {
     /// If a more telling violation of the cause may exist, returns the index of its property.
     pub(super) fn worse_property(&self) -> Option<usize> {
         let config = &self.case.config;
-        let worst = self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.protocol == config.model()))?;
+        let worst = self.cause().finding().or_else(|| Bug::modelled_findings().find(|one| one.protocol == config.model()))?;
         let property = config.instance.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause().repair().is_some()).then_some(property)
@@ -130,7 +131,7 @@ pub(super) fn name(cause: &Cause, case: &Case) -> String {
 
 /// Checks the argument of `--until`, and returns the own names of the bugs, the other cause or the property that it means.
 pub(super) fn causes_named(name: &str, config: &ResolvedConfig) -> Result<Vec<String>, UnknownName> {
-    if let successors @ [_, ..] = Limit::successors(name) {
+    if let successors @ [_, ..] = KnownLimits::successors(name) {
         return Ok(successors.to_vec());
     }
     cause_named(name, config).map(|own| vec![own]).or_else(|unknown| {
@@ -150,15 +151,15 @@ fn cause_named(name: &str, config: &ResolvedConfig) -> Result<String, UnknownNam
     });
     for (bug, of_repair) in bugs {
         if of_repair == name && bug.trigger.is_empty() {
-            return Ok(bug.id.clone());
+            return Ok(bug.name.to_owned());
         }
     }
-    let name = Finding::named(name).map_or(name, |finding| finding.name);
-    let findings = FINDINGS.iter().filter(|finding| finding.protocol == config.model());
+    let name = Bug::modelled_finding(name).map_or(name, |finding| finding.name);
+    let findings = Bug::modelled_findings().filter(|finding| finding.protocol == config.model());
     let repairs: Vec<_> = Repair::all(config).into_iter().map(|repair| Cause::Design(repair).name("")).collect();
     let properties = config.instance.properties();
     let known: Vec<_> = findings
-        .chain(Limit::all(config.model()).iter().filter_map(Limit::finding))
+        .chain(Bug::limits_of(config.model()).iter().filter_map(Bug::reporting_finding))
         .map(|finding| finding.name)
         .chain(repairs.iter().map(String::as_str))
         .chain(properties.iter().map(|property| config.instance.property_name(property.id)))
@@ -179,7 +180,7 @@ fn harm(cause: &Cause, case: &Case) -> usize {
         // Only a property has a question file and a page.
         _ if case.is_stall() => usize::MAX,
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
-        Cause::Limit(Limit { fix: None, .. }) => 0,
+        Cause::Limit(Bug { rule: None, .. }) => 0,
         _ if cause.similar_limit(case).is_some() => usize::MAX,
         _ => harm_rank(case.config.model(), id).min(usize::MAX - 1),
     }
@@ -225,18 +226,18 @@ impl Found {
     /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
     /// The repair of a new cause may also remove the code that a mutant is planted in.
     pub(super) fn hides_cause(&self, repair: &Repair, config: &ResolvedConfig) -> bool {
-        let parts = FINDINGS.iter().filter(|finding| finding.rule.is_some_and(|(key, _)| repair.implies(key)));
+        let parts = Bug::modelled_findings().filter(|finding| finding.rule.is_some_and(|(key, _)| repair.implies(key)));
         let fixed = repair.findings(config.model()).chain(parts.filter(|one| one.protocol == config.model()));
         let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());
         let is_new = || repair.findings(config.model()).next().is_none();
         let mutant = Name::of(config.instance.name().split(':').next().unwrap_or_default()).mutant;
         let Observed { faults, .. } = config.instance.observed().unwrap_or_default();
         let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
-        let mut limits = Limit::all(config.model()).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
+        let mut limits = Bug::limits_of(config.model()).iter().filter(|limit| Repair::of(limit).as_ref() == Some(repair));
         missing.any(|finding| trigger_of(finding).is_possible_without(&ruled_out))
             || mutant.is_some_and(|mutant| self.entry(mutant).is_none()) && is_new()
             || limits
-                .any(|limit| self.entry(&limit.name()).is_none() && limit.trigger().is_possible_without(&ruled_out))
+                .any(|limit| self.entry(&limit.cause_name()).is_none() && trigger_of(limit).is_possible_without(&ruled_out))
     }
 
     /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.
@@ -337,7 +338,7 @@ impl Hunt<'_> {
     /// Handles a violation on a stored path. `about` is the path's subject, if that is known to violate the property.
     pub(super) fn triage_stored(&self, case: Case, about: Option<&str>) {
         // Several repairs can stop a finding's path, so its own goes first.
-        let fix = about.and_then(Finding::named).and_then(Repair::of);
+        let fix = about.and_then(Bug::modelled_finding).and_then(Repair::of);
         let fix = fix.filter(|fix| self.repairs.contains(fix) && !self.diagnoser.survives(&case, [fix]));
         let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
         let guessed = name(&guess, &case);
@@ -411,7 +412,7 @@ impl Hunt<'_> {
         };
         let proving = match (care, &cause) {
             (Care::Brief, _) => BRIEF_TIME,
-            (Care::Full, Cause::Limit(Limit { fix: None, .. })) => PROOF_TIME / 10,
+            (Care::Full, Cause::Limit(Bug { rule: None, .. })) => PROOF_TIME / 10,
             (Care::Full, _) => PROOF_TIME,
         };
         let (property, shrunk) =

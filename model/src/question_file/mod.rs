@@ -7,12 +7,13 @@ mod starter;
 
 use std::fmt;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::keys::{About, text};
 use fencepost_engine::program;
 use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::program::printable;
-use fencepost_fixtures::variants::bug_names::is_id;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::names::{is_id};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_registry::{GENERAL, Registry};
 use serde::de::{Error, MapAccess, Visitor};
@@ -279,7 +280,7 @@ pub(crate) fn property_advice(protocol: &str) -> String {
 /// printed file keeps the user's own value in its configuration's name.
 fn brings_a_bug_back(key: &str, value: &str) -> bool {
     value == "false"
-        && release_table().bugs.iter().any(|bug| bug.returns_without.as_ref().is_some_and(|[own, _]| own == key))
+        && Bug::past().any(|bug| bug.returns_without.is_some_and(|[own, _]| own == key))
 }
 
 /// Splits a list such as `lost-ack, KIP 279 and KIP-320`.

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use fencepost_engine::keys::About;
-use fencepost_fixtures::variants::bug_names::is_id;
-use fencepost_fixtures::variants::design::{Fix, STATES};
+use fencepost_bugs::names::{is_id};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::design::{STATES};
 use fencepost_registry::config::{MAX_WALK_STEPS, Question, QuestionError};
 use fencepost_registry::names::Name;
-use fencepost_registry::release::fixes;
 use fencepost_registry::{Entry, ModelInstance, Registry};
 use serde_json::{Map, Value, json};
 
@@ -30,11 +30,11 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         let names =
             instance.properties().into_iter().flat_map(|property| [property.id, instance.property_name(property.id)]);
         let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
-        let has_rule = |fix: &&Fix| fix.rules.iter().any(|(key, _)| config.rules.iter().any(|rule| rule.name == *key));
-        let own = || fixes().iter().filter(|fix| fix.model == config.model());
+        let has_rule = |fix: &&Bug| fix.fixed_rules().any(|(key, _)| config.rules.iter().any(|rule| rule.name == key));
+        let own = || Bug::of_kafka().iter().filter(|fix| fix.protocol == config.model());
         let mut rules = mapping(key_schemas(&config.rules));
         if let Some(names) =
-            name_pattern(fixes().iter().filter(has_rule).chain(own().filter(|fix| fix.planted().is_some())))
+            name_pattern(Bug::of_kafka().iter().filter(has_rule).chain(own().filter(|fix| fix.planted().is_some())))
         {
             rules["patternProperties"] = json!({format!("^({names})$"): {"enum": STATES.map(|(word, _)| word)}});
         }
@@ -83,9 +83,9 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
 }
 
 /// The alternatives of a regular expression for the bugs' names. An id also matches in lower case, and with any separator.
-fn name_pattern<'a>(bugs: impl Iterator<Item = &'a Fix>) -> Option<String> {
-    let names: BTreeSet<_> = bugs.flat_map(|fix| fix.aliases.iter().chain([&fix.name])).collect();
-    let pattern = |name: &&str| match name.split_once(['-', ' ']).filter(|_| is_id(name)) {
+fn name_pattern<'a>(bugs: impl Iterator<Item = &'a Bug>) -> Option<String> {
+    let names: BTreeSet<_> = bugs.flat_map(|fix| fix.other_names().chain([fix.name])).collect();
+    let pattern = |name: &str| match name.split_once(['-', ' ']).filter(|_| is_id(name)) {
         Some((tracker, number)) => format!("({tracker}|{})[-_ ]?{number}", tracker.to_lowercase()),
         None => (*name).to_owned(),
     };

@@ -5,14 +5,16 @@ use std::collections::{BTreeMap, HashMap};
 use fencepost_engine::keys::{is_on, text};
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::survey::{Request, SearchResult, Strategy};
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 use serde_json::Value;
 
 use super::presence::shown;
+use crate::bugs::claims::{claims_of};
 use crate::bugs::claims::{Searched, key};
-use crate::bugs::{Known, counterexample, is_modelled, lines};
+use fencepost_bugs::{Bug, Status};
+use crate::bugs::{counterexample, is_modelled, lines};
 use crate::cause::{Case, Diagnoser, repaired};
 use crate::embedded::Model;
 use crate::question_file::CHANGES;
@@ -56,11 +58,11 @@ pub(super) struct Checker<'a> {
 
 impl Checker<'_> {
     /// The bug's counterexample in the release, without the release's other mutants.
-    pub(super) fn case(&self, bug: Known, release: KafkaRelease) -> Option<Case> {
-        match bug {
-            Known::Finding(finding) => shown(finding, release, self.diagnoser.registry),
-            Known::Fixed(fixed) if fixed.affects(release) && is_modelled(&fixed.protocol, release) => {
-                let (name, property) = counterexample(fixed, Some(release))?;
+    pub(super) fn case(&self, bug: &'static Bug, release: KafkaRelease) -> Option<Case> {
+        match bug.status {
+            Status::Finding => shown(bug, release, self.diagnoser.registry),
+            Status::Past if bug.affects(release) && is_modelled(&bug.protocol, release) => {
+                let (name, property) = counterexample(bug, Some(release))?;
                 let index = self.diagnoser.registry.resolve(&name).ok()?.find_property(property).ok()?;
                 self.diagnoser.searched(Question::parse(&name).ok()?, index, &self.diagnoser.limits)
             }
@@ -88,12 +90,12 @@ impl Checker<'_> {
         })
     }
 
-    pub(super) fn confirms(&mut self, bug: Known, case: &Case, condition: &str, effect: Effect) -> bool {
+    pub(super) fn confirms(&mut self, bug: &'static Bug, case: &Case, condition: &str, effect: Effect) -> bool {
         let is_own = |diagnoser: &Diagnoser<'_>, other: &Case| {
             let found = diagnoser.diagnose(other).cause;
             let name =
-                found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.id.as_str()));
-            (name.is_none_or(|name| name == bug.name()), found.repair())
+                found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.name));
+            (name.is_none_or(|name| name == bug.name), found.repair())
         };
         let Some(mut question) = question_with(case, condition) else { return false };
         if effect == Effect::None {
@@ -112,22 +114,14 @@ impl Checker<'_> {
         self.is_clean(&question, case.property) == Some(true)
     }
 
-    fn results(&mut self, bug: Known, releases: &[KafkaRelease]) -> BTreeMap<String, String> {
-        let claims: Vec<_> = bug.claims().into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer).collect();
+    fn results(&mut self, bug: &'static Bug, releases: &[KafkaRelease]) -> BTreeMap<String, String> {
+        let claims: Vec<_> = claims_of(bug).into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer).collect();
         let mut confirmed = BTreeMap::<String, Vec<String>>::new();
         if claims.is_empty() {
             return BTreeMap::new();
         }
         for line in releases {
-            let first = match bug {
-                Known::Fixed(fixed) if fixed.since.shares_branch(*line) => fixed.since,
-                Known::Finding(finding) => finding
-                    .since
-                    .and_then(KafkaRelease::named)
-                    .filter(|since| since.shares_branch(*line))
-                    .unwrap_or(*line),
-                _ => *line,
-            };
+            let first = bug.stated_since.filter(|since| since.shares_branch(*line)).unwrap_or(*line);
             let Some(case) = self.case(bug, first) else { continue };
             for (condition, effect) in &claims {
                 if self.confirms(bug, &case, condition, *effect) {
@@ -146,6 +140,6 @@ pub(super) fn checker(registry: &Registry) -> Checker<'_> {
 
 pub(super) fn results(registry: &Registry) -> Searched {
     let mut checker = checker(registry);
-    let all = Known::all().map(|bug| (bug.name(), checker.results(bug, &lines())));
+    let all = Bug::all().map(|bug| (bug.name.to_owned(), checker.results(bug, &lines())));
     all.filter(|(_, claims)| !claims.is_empty()).collect()
 }

@@ -7,7 +7,9 @@ use fencepost_fixtures::yaml;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 
-use crate::cause::{Case, Diagnoser, Limit};
+use crate::cause::fitting_limits;
+use crate::cause::{Case, Diagnoser};
+use fencepost_bugs::{Bug};
 use crate::embedded::Record;
 
 const STATES: u64 = 1_000_000;
@@ -47,6 +49,6 @@ fn search(diagnoser: &Diagnoser<'_>, about: &str, question: &Question, property:
     });
     let shortest =
         diagnoser.searched(question.clone(), property, &Limits { states: Some(STATES), ..Limits::default() });
-    let fits = |case: &Case| !is_limit || Limit::fitting(case).any(|limit| limit.name() == about);
+    let fits = |case: &Case| !is_limit || fitting_limits(case).any(|limit| limit.cause_name() == about);
     shortest.into_iter().chain(walked).find(fits)
 }

@@ -2,17 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_bugs::Status;
 use fencepost_engine::limits::Limits;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::Release;
 
-use crate::bugs::{Known, is_modelled, lines};
-use crate::cause::{Case, Diagnoser, Limit, Repair};
+use crate::cause::{fitting_limits, stored_runs};
+use crate::bugs::{is_modelled, lines};
+use crate::cause::{Case, Diagnoser, Repair};
 use crate::embedded::Record;
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
@@ -21,17 +23,17 @@ const EVIDENCE_STATES: u64 = 40_000;
 /// By a bug's name, the releases at which its model starts and stops to show it, in turn.
 pub(super) fn results(registry: &Registry) -> BTreeMap<&'static str, Vec<String>> {
     let mut all = BTreeMap::new();
-    for finding in FINDINGS {
+    for finding in Bug::modelled_findings() {
         let mut releases = distinct_releases(finding.protocol);
-        releases.extend(finding.since.and_then(KafkaRelease::named));
-        releases.extend(finding.fixed_in());
+        releases.extend(finding.stated_since);
+        releases.extend(finding.fixed_in.iter().copied());
         all.insert(finding.name, changes(releases, |release| shown(finding, release, registry).is_some()));
     }
-    for bug in Known::all() {
-        if let Known::Limit(limit @ Limit { report: Some(report), .. }, protocol) = bug {
+    for bug in Bug::all() {
+        if bug.status == Status::Limit && bug.is_reported() {
             let is_shown =
-                |release| limit.records(protocol).any(|steps| limit_shown(limit, &steps, release, registry).is_some());
-            all.insert(report.name.as_str(), changes(distinct_releases(protocol), is_shown));
+                |release| stored_runs(bug).any(|steps| limit_shown(bug, &steps, release, registry).is_some());
+            all.insert(bug.name, changes(distinct_releases(bug.protocol), is_shown));
         }
     }
     all
@@ -49,8 +51,8 @@ fn changes(releases: BTreeSet<KafkaRelease>, is_shown: impl Fn(KafkaRelease) -> 
 
 /// Any other release has the same history as the one before it.
 fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
-    let bugs = release_table().bugs.iter().filter(|bug| bug.protocol == protocol);
-    let mut all: BTreeSet<_> = bugs.flat_map(|bug| bug.fixed.iter().copied().chain([bug.since])).collect();
+    let bugs = Bug::past().filter(|bug| bug.protocol == protocol);
+    let mut all: BTreeSet<_> = bugs.flat_map(|bug| bug.fixed_in.iter().copied().chain([bug.since])).collect();
     all.extend(release_table().features.iter().map(|feature| feature.since));
     all.extend(release_table().changes.iter().filter(|change| change.protocol == protocol).map(|change| change.since));
     all.extend(lines());
@@ -58,7 +60,7 @@ fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
 }
 
 /// The counterexample that the release's rules have in these stored bounds, if it has the limit's events.
-fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &Registry) -> Option<Case> {
+fn limit_shown(limit: &Bug, steps: &Record, release: KafkaRelease, registry: &Registry) -> Option<Case> {
     let (protocol, diagnoser, version) =
         (Name::of(&steps.configuration).protocol, Diagnoser::quick(registry), release.to_string());
     let (instance, stored) =
@@ -71,14 +73,14 @@ fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &
     let case = diagnoser
         .case(question.clone(), property, &script)
         .or_else(|| diagnoser.searched(question, property, &limits))?;
-    let fits = Limit::fitting(&case).any(|other| other.name() == limit.name());
-    (fits && limit.fix.as_ref().is_none_or(|fix| !diagnoser.survives(&case, [fix]))).then_some(case)
+    let fits = fitting_limits(&case).any(|other| other == limit);
+    (fits && Repair::of(limit).as_ref().is_none_or(|fix| !diagnoser.survives(&case, [fix]))).then_some(case)
 }
 
 /// The counterexample that the release's rules have in the finding's bounds, if the finding's fix removes it.
-pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registry) -> Option<Case> {
+pub(super) fn shown(finding: &Bug, release: KafkaRelease, registry: &Registry) -> Option<Case> {
     // The model of an older release can have code that came later.
-    if !finding.can_be_in(release) || !is_modelled(finding.protocol, release) {
+    if !finding.affects(release) || !is_modelled(finding.protocol, release) {
         return None;
     }
     let (instance, diagnoser, version) =

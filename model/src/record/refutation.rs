@@ -10,7 +10,9 @@ use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
 
 use super::claims::{bounds, checker};
-use crate::bugs::{Known, lines};
+use fencepost_bugs::{Bug, Status};
+use crate::bugs::claims::{checked_on, claims_of};
+use crate::bugs::{lines};
 use crate::cause::{Case, Repair, trigger_of};
 use crate::hunt::{Entry, Hunt, Label, Options, keys_that_are_off};
 use crate::question_file::CHANGES;
@@ -51,25 +53,25 @@ fn hunt(registry: &Registry, name: &str, seed: u64) -> Vec<Entry> {
     outcome.entries
 }
 
-fn shows(entry: &Entry, bug: Known) -> bool {
+fn shows(entry: &Entry, bug: &'static Bug) -> bool {
     // An entry has the most harmful violation of its cause.
     if entry.case.property_id() == STALE_READ {
         return false;
     }
     let named = entry.cause().reported_finding().map(|finding| finding.name);
-    let named = named.or(entry.cause().kafka_bug().map(|bug| bug.id.as_str()));
-    let (fix, has_trigger) = match bug {
-        Known::Finding(finding) => (Repair::of(finding), trigger_of(finding).is_on(&entry.case.events())),
-        Known::Fixed(fixed) => (Repair::of_bug(fixed), false),
-        Known::Limit(..) => (None, false),
+    let named = named.or(entry.cause().kafka_bug().map(|bug| bug.name));
+    let (fix, has_trigger) = match bug.status {
+        Status::Finding => (Repair::of(bug), trigger_of(bug).is_on(&entry.case.events())),
+        Status::Past => (Repair::of(bug), false),
+        Status::Limit => (None, false),
     };
     // One rule can fix several bugs. Their events tell them apart.
     let is_fixed_by_it = fix.is_some() && entry.cause().repair() == fix && (entry.cause().is_new() || has_trigger);
-    named == Some(&bug.name()) || is_fixed_by_it
+    named == Some(&bug.name) || is_fixed_by_it
 }
 
 /// Returns the number of claims that a model can express, and the refuted ones with their configurations.
-fn refuted(claims: impl Iterator<Item = (Known, &'static str)>, seed: u64) -> (usize, Vec<String>) {
+fn refuted(claims: impl Iterator<Item = (&'static Bug, &'static str)>, seed: u64) -> (usize, Vec<String>) {
     let registry = Registry::shipped();
     let (checker, mut hunts) = (checker(&registry), HashMap::new());
     let (mut tried, mut refuted) = (0, Vec::new());
@@ -79,7 +81,7 @@ fn refuted(claims: impl Iterator<Item = (Known, &'static str)>, seed: u64) -> (u
         let entries = hunts.entry(name).or_insert_with_key(|name| hunt(&registry, name, seed));
         tried += 1;
         refuted.extend(entries.iter().find(|entry| shows(entry, bug)).map(|Entry { case, .. }| {
-            format!("{} although {condition}: {} in {}", bug.name(), case.property_id(), case.config.instance.name())
+            format!("{} although {condition}: {} in {}", bug.name, case.property_id(), case.config.instance.name())
         }));
     }
     (tried, refuted)
@@ -88,10 +90,10 @@ fn refuted(claims: impl Iterator<Item = (Known, &'static str)>, seed: u64) -> (u
 #[test]
 #[ignore = "runs in the regression run"]
 fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
-    let printed = Known::all().flat_map(|bug| {
+    let printed = Bug::all().flat_map(|bug| {
         let is_printed =
-            move |&(condition, effect): &_| effect == Effect::RulesOut && !bug.checked_on(condition, effect).is_empty();
-        bug.claims().into_iter().filter(is_printed).map(move |(condition, _)| (bug, condition))
+            move |&(condition, effect): &_| effect == Effect::RulesOut && !checked_on(bug, condition, effect).is_empty();
+        claims_of(bug).into_iter().filter(is_printed).map(move |(condition, _)| (bug, condition))
     });
     let seed = std::env::var("SEED").map_or(0, |seed| seed.parse().expect("SEED is a number"));
     let (tried, refuted) = refuted(printed, seed);
@@ -102,6 +104,6 @@ fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn a_hunt_refutes_a_claim_that_holds_in_the_bugs_own_bounds() {
-    let bug = Known::named("epoch-of-an-emptied-marker").expect("a finding");
+    let bug = Bug::named("epoch-of-an-emptied-marker").expect("a finding");
     assert_eq!(refuted([(bug, "transaction.version is 1")].into_iter(), 0).1.len(), 1);
 }

@@ -1,13 +1,12 @@
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::Registry;
-use fencepost_registry::findings::{FINDINGS, Finding};
+use fencepost_bugs::{Bug};
 
 use super::claims::checker;
 use super::presence::shown;
-use crate::bugs::Known;
+use crate::bugs::claims::{checked_on, claims_of, unused_feature};
 use crate::bugs::claims::key;
 use crate::bugs::presence::model_shows;
-use crate::cause::Limit;
 use crate::embedded::{MODELS, Record, records};
 use crate::settings::Effect;
 
@@ -15,7 +14,7 @@ use crate::settings::Effect;
 fn the_record_has_the_findings_that_the_models_show_in_recent_releases() {
     let registry = Registry::shipped();
     for release in [KafkaRelease::latest(), KafkaRelease::named("3.9.1").expect("a release")] {
-        for finding in FINDINGS {
+        for finding in Bug::modelled_findings() {
             let is_shown = shown(finding, release, &registry).is_some();
             assert_eq!(
                 model_shows(finding.name, release),
@@ -39,7 +38,7 @@ fn a_search_confirms_a_true_claim_and_no_false_one() {
         // It follows the switch to that value.
         ("elr-off-strands-partition", "eligible.leader.replicas.version is 0", Effect::RulesOut, false),
     ] {
-        let bug = Known::named(name).expect("a finding");
+        let bug = Bug::named(name).expect("a finding");
         let case = checker.case(bug, KafkaRelease::latest()).expect("a counterexample");
         assert_eq!(checker.confirms(bug, &case, condition, effect), is_true, "{name}: {}", key(condition, effect));
     }
@@ -48,12 +47,12 @@ fn a_search_confirms_a_true_claim_and_no_false_one() {
 #[test]
 fn every_claim_of_a_finding_was_checked_on_some_release_or_names_a_needed_feature() {
     let mut unchecked = Vec::new();
-    for bug in Finding::all().map(Known::Finding) {
-        let claims = bug.claims().into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer);
+    for bug in Bug::findings() {
+        let claims = claims_of(bug).into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer);
         let claims =
-            claims.filter(|(condition, effect)| *effect == Effect::None || bug.unused_feature(condition).is_none());
-        let claims = claims.filter(|(condition, effect)| bug.checked_on(condition, *effect).is_empty());
-        unchecked.extend(claims.map(|(condition, effect)| format!("{}: {}", bug.name(), key(condition, effect))));
+            claims.filter(|(condition, effect)| *effect == Effect::None || unused_feature(bug, condition).is_none());
+        let claims = claims.filter(|(condition, effect)| checked_on(bug, condition, *effect).is_empty());
+        unchecked.extend(claims.map(|(condition, effect)| format!("{}: {}", bug.name, key(condition, effect))));
     }
     assert!(unchecked.is_empty(), "check these claims, or drop them: {unchecked:#?}");
 }
@@ -74,7 +73,7 @@ fn each_known_limit_has_a_stored_path() {
     let mut missing = Vec::new();
     for model in MODELS {
         let stored: Vec<_> = records(model).into_iter().map(|record| record.about).collect();
-        missing.extend(Limit::all(model.name()).iter().map(Limit::name).filter(|name| !stored.contains(name)));
+        missing.extend(Bug::limits_of(model.name()).iter().map(Bug::cause_name).filter(|name| !stored.iter().any(|about| about == name)));
     }
     assert_eq!(missing, [""; 0]);
 }

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use fencepost_engine::program;
-use fencepost_fixtures::variants::history::{Bug, release_table};
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug, Status};
+use fencepost_bugs::history::{release_table};
 
 use super::unmodelled::instead;
-use crate::bugs::{DemoResult, Known, Presence, in_words, lines, runs, runs_of_fixed};
-use crate::cause::Limit;
+use crate::bugs::claims::{checked_on, claims_of, cluster_confirms, unused_feature};
+use crate::bugs::{DemoResult, Presence, in_words, lines, runs, runs_of_fixed};
 use crate::render::text::paragraph;
 use crate::route::NamedBug;
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
@@ -22,16 +22,16 @@ pub(crate) const CLAIMS: [(Effect, &str, &str); 3] = [
 ];
 
 /// Everything that does not depend on the user's release and settings.
-pub(crate) fn description(bug: Known) -> String {
-    let (mut facts, commands) = match bug {
-        Known::Finding(finding) => of_finding(finding),
-        Known::Fixed(fixed) => of_fixed(fixed),
-        Known::Limit(limit, protocol) => {
-            (of_limit(limit, protocol), vec![format!("{} show {}", program(), bug.name())])
+pub(crate) fn description(bug: &'static Bug) -> String {
+    let (mut facts, commands) = match bug.status {
+        Status::Finding => of_finding(bug),
+        Status::Past => of_fixed(bug),
+        Status::Limit => {
+            (of_limit(bug), vec![format!("{} show {}", program(), bug.name)])
         }
     };
     for (effect, heading, joint) in CLAIMS {
-        let claims = bug.claims().into_iter().filter(|(_, own)| *own == effect);
+        let claims = claims_of(bug).into_iter().filter(|(_, own)| *own == effect);
         let claims: Vec<_> = claims.filter_map(|(condition, _)| claim(bug, condition, effect)).collect();
         let assumption =
             if effect == Effect::RulesOut { format!(" This assumes that {ASSUMPTION}.") } else { String::new() };
@@ -44,19 +44,19 @@ pub(crate) fn description(bug: Known) -> String {
     }
     let commands: Vec<_> = commands.iter().map(|command| format!("  {command}\n")).collect();
     let facts: String = facts.iter().map(|fact| paragraph(fact)).collect();
-    format!("{}: {}\n{facts}{}", bug.name(), bug.title(), commands.concat())
+    format!("{}: {}\n{facts}{}", bug.name, bug.title, commands.concat())
 }
 
 /// A condition with the feature that it switches off, or else the releases on which it was checked. `None` if it has neither.
-pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<String> {
+pub(crate) fn claim(bug: &'static Bug, condition: &str, effect: Effect) -> Option<String> {
     if effect == Effect::MakesRarer {
         return Some(condition.to_owned());
     }
-    if let Some(feature) = bug.unused_feature(condition).filter(|_| effect == Effect::RulesOut) {
+    if let Some(feature) = unused_feature(bug, condition).filter(|_| effect == Effect::RulesOut) {
         return Some(format!("{condition} (the bug needs {})", feature.title));
     }
-    let lines = bug.checked_on(condition, effect).into_iter();
-    let (ran, searched): (Vec<_>, Vec<_>) = lines.partition(|line| bug.cluster_confirms(condition, effect, *line));
+    let lines = checked_on(bug, condition, effect).into_iter();
+    let (ran, searched): (Vec<_>, Vec<_>) = lines.partition(|line| cluster_confirms(bug, condition, effect, *line));
     let evidence =
         [("on clusters of", ran), ("in the model of", searched)].into_iter().filter(|(_, all)| !all.is_empty());
     let evidence: Vec<_> = evidence.map(|(kind, all)| format!("{kind} {}", in_words(&all))).collect();
@@ -65,12 +65,12 @@ pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<Strin
 }
 
 /// The warning for a user who might copy the finding's fix.
-pub(crate) fn withdrawal(finding: &Finding) -> Option<String> {
+pub(crate) fn withdrawal(finding: &Bug) -> Option<String> {
     finding.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}"))
 }
 
-fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
-    let Finding { name, impact, .. } = finding;
+fn of_finding(finding: &'static Bug) -> (Vec<String>, Vec<String>) {
+    let Bug { name, impact, .. } = finding;
     let mut facts = vec![format!("Impact: {impact}."), kind(finding), releases(finding)];
     facts.extend(at_kafka(finding));
     facts.extend(symptoms(finding));
@@ -90,40 +90,41 @@ fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
 }
 
 /// The paragraphs about a known limit.
-pub(crate) fn of_limit(limit: &Limit, protocol: &str) -> Vec<String> {
-    let Some(report) = &limit.report else {
+pub(crate) fn of_limit(limit: &Bug) -> Vec<String> {
+    let protocol = limit.protocol;
+    if !limit.is_reported() {
         return vec![format!("A known limit, which the {protocol} model shows. It has no finding.")];
-    };
+    }
     let mut shown = lines();
-    shown.retain(|line| matches!(Presence::of_limit(&report.name, &report.features, *line), Presence::Present(_)));
+    shown.retain(|line| matches!(Presence::of_limit(limit, *line), Presence::Present(_)));
     let evidence = format!("It is a known limit of Kafka, which the {protocol} model shows in {}.", in_words(&shown));
-    let advice = report.advice.iter().map(|advice| format!("Workaround: {advice} No recorded run has tested it."));
-    [format!("Impact: {}. {evidence}", report.impact)].into_iter().chain(advice).collect()
+    let advice = limit.advice.map(|advice| format!("Workaround: {advice} No recorded run has tested it."));
+    [format!("Impact: {}. {evidence}", limit.impact)].into_iter().chain(advice).collect()
 }
 
 fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
     let mut facts = vec![format!("Impact: {}.", bug.impact)];
-    let fixed = match bug.fixed[..] {
+    let fixed = match bug.fixed_in[..] {
         [] => "no release".to_owned(),
         [only] => only.to_string(),
         _ => bug.fixes_after(bug.since),
     };
     facts.push(format!("Since {}. Fixed in {fixed}. {}", bug.since, bug.advice.as_deref().unwrap_or_default()));
-    facts.extend(bug.uncovered.clone());
+    facts.extend(bug.uncovered.map(str::to_owned));
     facts.push(run_or_read(bug));
     facts.extend(bug.return_conditions().map(|condition| format!("It returns if {condition}.")));
     facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
     facts.extend(bug.mistake.iter().map(|mistake| format!("Cause: {mistake}")));
     let is_sibling =
-        |other: &&Bug| other.id != bug.id && other.names.iter().any(|name| *name == bug.id || bug.names.contains(name));
+        |other: &&Bug| other.name != bug.name && other.names.iter().any(|name| *name == bug.name || bug.names.contains(name));
     facts.extend(
-        release_table().bugs.iter().filter(is_sibling).map(|other| format!("See also {}: {}.", other.id, other.title)),
+        Bug::past().filter(is_sibling).map(|other| format!("See also {}: {}.", other.name, other.title)),
     );
-    if NamedBug::of(Known::Fixed(bug)).is_none() {
-        facts.push(format!("No model has a counterexample for it. {}", instead(Known::Fixed(bug))));
+    if NamedBug::of(bug).is_none() {
+        facts.push(format!("No model has a counterexample for it. {}", instead(bug)));
         return (facts, Vec::new());
     }
-    (facts, ["show", "check"].map(|command| format!("{} {command} {}", program(), bug.id.replace(' ', "-"))).into())
+    (facts, ["show", "check"].map(|command| format!("{} {command} {}", program(), bug.name.replace(' ', "-"))).into())
 }
 
 /// Says on which releases the bug's steps were run.
@@ -143,7 +144,7 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
         "" if bug.is_withdrawn() => format!(
             "The model has only a planted bug that resembles {}, and no release has that. \
              The ticket's own releases were only read from Kafka's sources and issues.",
-            bug.id
+            bug.name
         ),
         "" => "Its releases were only read from Kafka's sources and issues. No run of them is recorded.".to_owned(),
         results => format!("Kafka's code {results}. We have run no other release."),
@@ -151,15 +152,15 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
 }
 
 /// Its Jira issue and its fixed releases, if it has either.
-pub(crate) fn at_kafka(finding: &Finding) -> Option<String> {
+pub(crate) fn at_kafka(finding: &Bug) -> Option<String> {
     let fixed =
-        (!finding.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", finding.fixed_in.join(", ")));
+        (!finding.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", finding.fixed_releases()));
     let reported = finding.jira.map(|id| format!("It is reported as {id}."));
     reported.into_iter().chain(fixed).reduce(|first, second| format!("{first} {second}"))
 }
 
 /// Its kind, its root cause, and the findings that share it.
-pub(crate) fn kind(finding: &Finding) -> String {
+pub(crate) fn kind(finding: &Bug) -> String {
     let takes: Vec<_> = finding.takes.iter().map(ToString::to_string).collect();
     let mut text = format!("Kind: {}, in {}. It requires: {}.", finding.kind, finding.root_cause, takes.join(", "));
     let others: Vec<_> = same_cause(finding).map(|other| other.name).collect();
@@ -169,13 +170,13 @@ pub(crate) fn kind(finding: &Finding) -> String {
     text
 }
 
-pub(crate) fn same_cause(finding: &Finding) -> impl Iterator<Item = &'static Finding> {
-    Finding::all().filter(|other| other.name != finding.name && other.lead().name == finding.lead().name)
+pub(crate) fn same_cause(finding: &Bug) -> impl Iterator<Item = &'static Bug> {
+    Bug::findings().filter(|other| other.name != finding.name && other.lead().name == finding.lead().name)
 }
 
 /// The lines that have it and those that do not, each by the release that ran or else by its first. A line in which only some
 /// releases have it is listed by the releases that ran.
-fn releases(finding: &Finding) -> String {
+fn releases(finding: &Bug) -> String {
     let mut groups = BTreeMap::<_, [Vec<_>; 2]>::new();
     for line in lines() {
         let ran: Vec<_> = runs(finding.name).map(|(ran, _)| ran).filter(|ran| ran.shares_branch(line)).collect();
@@ -199,7 +200,7 @@ fn releases(finding: &Finding) -> String {
 }
 
 /// What an operator observes, and each log line, exception or metric that the demo saw.
-pub(crate) fn symptoms(finding: &Finding) -> Vec<String> {
+pub(crate) fn symptoms(finding: &Bug) -> Vec<String> {
     let lines = finding.symptoms.iter().map(|symptom| {
         let with_it = runs(finding.name).filter(|(_, run)| run.symptoms.iter().any(|seen| seen == symptom));
         format!("Seen on {}: {}", in_words(&with_it.map(|(ran, _)| ran).collect::<Vec<_>>()), seen(symptom))
@@ -213,7 +214,7 @@ pub(crate) fn seen(symptom: &str) -> String {
 }
 
 /// The workaround, where it was tested, what it can lead to, and how to avoid the trigger.
-pub(crate) fn workaround(finding: &Finding) -> String {
+pub(crate) fn workaround(finding: &Bug) -> String {
     let mut text = if let Some(workaround) = finding.workaround {
         format!("Workaround: {workaround} {}", tested(finding, "the demo"))
     } else if finding.ruled_out_by.iter().any(|condition| !Loss::is_permitted_by(condition)) {
@@ -232,7 +233,7 @@ pub(crate) fn workaround(finding: &Finding) -> String {
 
 /// On which releases the workaround worked, and on which it failed. `run` is the reader's name for the demo, which
 /// has only one order of faults.
-pub(crate) fn tested(finding: &Finding, run: &str) -> String {
+pub(crate) fn tested(finding: &Bug, run: &str) -> String {
     let sentence = |works: bool, words: &str| {
         let ran = runs(finding.name).filter(|(_, result)| result.workaround == Some(works));
         let releases: Vec<_> = ran.map(|(release, _)| release).collect();
@@ -243,7 +244,7 @@ pub(crate) fn tested(finding: &Finding, run: &str) -> String {
 }
 
 /// The newest feature that the finding needs, in words.
-pub(crate) fn feature(finding: &Finding) -> Option<String> {
+pub(crate) fn feature(finding: &Bug) -> Option<String> {
     let features = release_table().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     let newest = features.max_by_key(|feature| feature.since)?;
     Some(format!("{} ({}, since {})", newest.title, newest.id, newest.since))

@@ -8,8 +8,9 @@ use fencepost_fixtures::Document;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin};
-use fencepost_fixtures::variants::design::PRESENT;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::design::{PRESENT};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::{ModelInstance, Registry, RenderError, UnknownName};
 
 use crate::route::{NamedBug, Violation};
@@ -119,7 +120,7 @@ fn with_withdrawn_mutant(configuration: &str, header: &Header) -> String {
             && !configuration.contains('+')
             && !configuration.contains(&bug.key())
     };
-    let rule = release_table().bugs.iter().find(is_lost).map(|bug| format!(":rule.{}={PRESENT}", bug.key()));
+    let rule = Bug::past().find(is_lost).map(|bug| format!(":rule.{}={PRESENT}", bug.key()));
     configuration.to_owned() + &rule.unwrap_or_default()
 }
 
@@ -162,7 +163,7 @@ pub(crate) fn bug_yaml(named: &NamedBug, shortest: &Violation, registry: &Regist
     let mut trace = counterexample(id, instance.as_ref(), &path, property)?;
     let header = trace.header_mut();
     if let Some((bug, release)) = in_release {
-        header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
+        header.rests_on = vec![format!("{} in Kafka {release}", bug.name)];
         header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
     } else if let Some(bug) = named.past().filter(|bug| bug.is_withdrawn()) {
         header.rests_on = vec![bug.run_name()];

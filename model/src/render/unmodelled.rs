@@ -3,29 +3,28 @@
 use std::path::Path;
 
 use fencepost_engine::program;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::names::{cites, is_id, normalized, traces_citing};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug, Status};
 use fencepost_registry::names::Name;
 
-use crate::bugs::Known;
 use crate::render::text::{paragraph, wrapped};
 
 /// The error of a command that needs the bug's steps.
-pub(crate) fn without_steps(bug: Known) -> String {
-    let name = bug.name().replace(' ', "-");
+pub(crate) fn without_steps(bug: &'static Bug) -> String {
+    let name = bug.name.replace(' ', "-");
     format!("no model has stored steps for {name}; `{} show {name}` describes it\n{}", program(), instead(bug))
 }
 
 /// What shows the bug, although no model does.
-pub(crate) fn instead(bug: Known) -> String {
-    match bug {
-        Known::Finding(Finding { name, .. }) => {
-            paragraph(&format!("`conformance/drivers/kafka/finding {name}` shows it on Kafka."))
+pub(crate) fn instead(bug: &'static Bug) -> String {
+    match bug.status {
+        Status::Finding => {
+            paragraph(&format!("`conformance/drivers/kafka/finding {}` shows it on Kafka.", bug.name))
         }
-        Known::Fixed(bug) => {
+        Status::Past => {
             let planted = bug.mutant.iter().map(|mutant| {
                 let what = if bug.is_withdrawn() { "a planted bug that resembles it" } else { "it" };
                 paragraph(&format!(
@@ -35,9 +34,9 @@ pub(crate) fn instead(bug: Known) -> String {
             });
             let reference =
                 bug.in_reference.iter().map(|name| paragraph(&format!("The reference has it as the mutant {name}.")));
-            planted.chain(reference).chain(traces(&bug.id)).collect()
+            planted.chain(reference).chain(traces(&bug.name)).collect()
         }
-        Known::Limit(..) => String::new(),
+        Status::Limit => String::new(),
     }
 }
 
@@ -57,8 +56,8 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
     for (_, title, since) in changes.filter(|(own, ..)| cites(own, &id)) {
         out += &paragraph(&format!("It came with Kafka {}: {title}.", KafkaRelease::listing(since)));
     }
-    let is_related = |one: &&Finding| one.related.iter().chain(one.features).any(|own| cites(own, &id));
-    let findings: Vec<_> = Finding::all().filter(is_related).map(|one| one.name.to_owned()).collect();
+    let is_related = |one: &&Bug| one.related.iter().chain(&one.features).any(|own| cites(own, &id));
+    let findings: Vec<_> = Bug::findings().filter(is_related).map(|one| one.name.to_owned()).collect();
     if !findings.is_empty() {
         out += &wrapped("  Related findings:", 4, findings);
     }

@@ -3,11 +3,12 @@
 use std::path::Path;
 
 use clap::error::{ContextKind, ErrorKind};
+use fencepost_bugs::Bug;
 use fencepost_engine::harness::LATEST_STARTER;
 use fencepost_engine::program;
 use fencepost_fixtures::corpus;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use fencepost_fixtures::yaml;
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry, UnknownName, variant_of_release};
@@ -104,7 +105,7 @@ pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         ));
     }
     if has_kafka && matches!(word.split('/').next(), Some("stories" | "story")) {
-        let stories: IndexSet<_> = release_table().bugs.iter().flat_map(stories_of).collect();
+        let stories: IndexSet<_> = Bug::past().flat_map(stories_of).collect();
         let list: String =
             stories.iter().map(|(name, title)| format!("\n  {name:30}  {title}")).collect::<Vec<_>>().concat();
         return Some(format!(

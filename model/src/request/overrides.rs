@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, Args};
 use fencepost_engine::keys::text;
 use fencepost_engine::protocol::Walks;
-use fencepost_fixtures::variants::design::{Fix, harm_of};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::design::{harm_of};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
-use fencepost_registry::release::fixes;
 
 use super::question_files::{self, files_in, is_question_file};
 use super::wording;
@@ -222,9 +222,9 @@ impl Overrides {
 /// A flag cannot apply a bug's fix if the rule that removes the bug adds a worse one. In a file, the name stands for that rule.
 pub(crate) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliError> {
     let applied = rules.iter().filter(|(_, value)| value.eq_ignore_ascii_case("applied"));
-    for fix in applied.flat_map(|(name, _)| Fix::named(fixes(), name)) {
+    for fix in applied.flat_map(|(name, _)| Bug::among(Bug::of_kafka(), name)) {
         if let Some((key, value, harm)) =
-            fix.rules.iter().find_map(|(key, value)| Some((key, value, harm_of(key, value)?)))
+            fix.fixed_rules().find_map(|(key, value)| Some((key, value, harm_of(key, value)?)))
         {
             return Err(CliError::Invalid(format!(
                 "{} has no fix to apply. {harm}. To try that rule, use --rule {key}={value}",

@@ -8,7 +8,7 @@ use indexmap::IndexSet;
 
 use super::overrides::{Overrides, refuse_unsafe_fixes};
 use super::selection::{mention_others, modelled};
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
 use crate::check::CheckError;
 use crate::check::own::OwnCheck;
 use crate::check::plan::Plan;
@@ -108,7 +108,7 @@ impl Request<'_> {
     /// The name of a KIP or a past bug is a comparison. A finding, and a limit with a rule, is a question.
     fn sort(&self, argument: &str, purpose: Purpose, sorted: &mut Sorted) -> Result<(), CliError> {
         let (registry, name) = (self.registry, argument.split(':').next().unwrap_or_default());
-        let finding = registry.finding(name).map(|finding| vec![Known::Finding(finding)]);
+        let finding = registry.finding(name).map(|finding| vec![finding]);
         let is_finding = finding.is_some();
         let mut bugs = modelled(name, finding.unwrap_or_else(|| bugs_named(name, registry)), registry)?;
         if bugs.is_empty() {
@@ -123,7 +123,7 @@ impl Request<'_> {
         }
         refuse_unsafe_fixes(&changes.rules)?;
         // The designs that a KIP rejected also belong to its ticket and its pull request.
-        let of_bugs = bugs.iter().filter_map(NamedBug::past).flat_map(|bug| &bug.names).map(String::as_str);
+        let of_bugs = bugs.iter().filter_map(NamedBug::past).flat_map(|bug| &bug.names).map(|name| &**name);
         let mut kips = [name].into_iter().chain(of_bugs.filter(|_| self.alternatives)).filter(|_| !is_file);
         let kip = kips.find_map(|kip| Comparison::of_kip(kip, &changes, self.alternatives, registry).transpose());
         let mut found = Vec::from_iter(kip.transpose()?);

@@ -10,15 +10,14 @@ use fencepost_engine::program;
 use fencepost_engine::protocol::Tier;
 use fencepost_engine::runs::{Counted, Order, Shortest};
 use fencepost_engine::survey::{Request, SearchResult};
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use fencepost_registry::{ModelInstance, Registry, UnknownName};
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
-use crate::bugs::Known;
 use crate::check::length;
 use crate::check::progress::Periodic;
 use crate::check::schedule::Engine;
@@ -154,17 +153,17 @@ pub(crate) fn configuration(
 }
 
 /// The bugs with this name, unless it is a file. A modelled finding's own name means only that finding.
-pub(crate) fn known(name: &str, registry: &Registry) -> Vec<Known> {
+pub(crate) fn known(name: &str, registry: &Registry) -> Vec<&'static Bug> {
     match registry.finding(name) {
         _ if Path::new(name).is_file() => Vec::new(),
-        Some(finding) => vec![Known::Finding(finding)],
+        Some(finding) => vec![finding],
         None => bugs_named(name, registry),
     }
 }
 
 /// Those of the bugs that a model shows, after a warning about each other one. An error if the name means a bug, a KIP or
 /// a Jira issue, and there are none.
-pub(crate) fn modelled(name: &str, bugs: Vec<Known>, registry: &Registry) -> Result<Vec<NamedBug>, CliError> {
+pub(crate) fn modelled(name: &str, bugs: Vec<&'static Bug>, registry: &Registry) -> Result<Vec<NamedBug>, CliError> {
     let (mut shown, mut others) = (Vec::new(), Vec::new());
     for bug in bugs {
         match NamedBug::of(bug) {
@@ -195,9 +194,9 @@ fn run_named(name: &str, registry: &Registry) -> Option<BugRun> {
 }
 
 /// Tells the user about the bugs of a name that the command leaves out.
-pub(crate) fn mention_others(name: &str, others: impl IntoIterator<Item = Known>, command: &str) {
+pub(crate) fn mention_others(name: &str, others: impl IntoIterator<Item = &'static Bug>, command: &str) {
     for bug in others {
-        warn(&format!("{name} has another bug: {}. See `{} {command} {}`", bug.title(), program(), bug.name()));
+        warn(&format!("{name} has another bug: {}. See `{} {command} {}`", bug.title, program(), bug.name));
     }
 }
 
@@ -227,9 +226,9 @@ pub(crate) fn stored(
 /// An error with suggestions, if `name` is closer to a finding or a trace id than to any configuration.
 fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
     let registered = |id: &&str| registry.protocols.iter().any(|entry| id.split('/').next() == Some(entry.name));
-    let findings = Finding::all().filter(|finding| registered(&finding.protocol)).map(|finding| finding.name);
-    let bugs = release_table().bugs.iter().filter(|bug| registered(&bug.protocol.as_str()));
-    let ids = bugs.flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
+    let findings = Bug::findings().filter(|finding| registered(&finding.protocol)).map(|finding| finding.name);
+    let bugs = Bug::past().filter(|bug| registered(&bug.protocol));
+    let ids = bugs.flat_map(|bug| bug.other_names().chain([bug.name]));
     let designs = Proposal::names()
         .filter(|(_, ours)| Proposal::named(ours).is_some_and(|(_, one)| registered(&one.configuration.as_str())));
     let others = findings

@@ -7,7 +7,8 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 
 use super::Proposal;
-use crate::bugs::{Known, Setup, in_words, lines};
+use fencepost_bugs::{Bug, Status};
+use crate::bugs::{Setup, in_words, lines};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -69,18 +70,16 @@ pub(crate) fn designs() -> &'static Designs {
 }
 
 /// A bug's releases, and what fixed it. A finding has the releases on which a run of Kafka showed it.
-pub(crate) fn releases_and_fix(bug: Known) -> (String, &'static str) {
-    let releases: Vec<_> = match bug {
-        Known::Fixed(bug) => lines().into_iter().filter(|line| bug.affects(*line)).collect(),
-        Known::Finding(finding) => Setup::showing(finding).into_iter().flat_map(|(_, all)| all).collect(),
-        Known::Limit(..) => Vec::new(),
+pub(crate) fn releases_and_fix(bug: &'static Bug) -> (String, String) {
+    let releases: Vec<_> = match bug.status {
+        Status::Past => lines().into_iter().filter(|line| bug.affects(*line)).collect(),
+        Status::Finding => Setup::showing(bug).into_iter().flat_map(|(_, all)| all).collect(),
+        Status::Limit => Vec::new(),
     };
-    let fix = match bug {
-        Known::Fixed(bug) if !bug.fixed.is_empty() => {
-            bug.names.iter().find(|name| name.starts_with("KIP-")).unwrap_or(&bug.id)
-        }
-        Known::Finding(finding) if !finding.fixed_in.is_empty() => finding.jira.unwrap_or(finding.fixed_in[0]),
-        _ => "not fixed",
+    let fix = match (bug.status, bug.fixed_in.first()) {
+        (_, None) => "not fixed".to_owned(),
+        (Status::Past, _) => bug.other_names().find(|name| name.starts_with("KIP-")).unwrap_or(bug.name).to_owned(),
+        (_, Some(release)) => bug.jira.map_or_else(|| release.to_string(), str::to_owned),
     };
     (in_words(&releases), fix)
 }

@@ -18,12 +18,10 @@ mod traced;
 
 use fencepost_engine::keys::text;
 use fencepost_engine::timeline::Timeline;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_registry::findings::FINDINGS;
 use fencepost_registry::names::Name;
-use fencepost_registry::release::fixes;
 use fencepost_registry::shipped::Shipped;
 use fencepost_registry::{ModelInstance, Registry, variant_of_release};
 
@@ -33,23 +31,22 @@ use self::named::past_bug_of;
 pub(crate) use self::named::{BugRun, NamedBug, Violation};
 pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
 pub(crate) use self::proposal::Proposal;
-use crate::bugs::Known;
 use crate::cause::{Diagnosis, Mistake, ViolatingPath};
 
 /// The bugs that a name selects. A program without Kafka's protocols knows none.
-pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<Known> {
-    if FINDINGS.iter().all(|finding| registry.finding(finding.name).is_none()) {
+pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<&'static Bug> {
+    if Bug::modelled_findings().all(|finding| registry.finding(finding.name).is_none()) {
         return Vec::new();
     }
     kafka_bugs_named(name)
 }
 
 /// Like [`bugs_named`], for a caller that has run Kafka's protocols.
-pub(crate) fn kafka_bugs_named(name: &str) -> Vec<Known> {
-    let resolved = Fix::named(fixes(), name).into_iter().filter_map(|fix| Known::named(fix.name));
+pub(crate) fn kafka_bugs_named(name: &str) -> Vec<&'static Bug> {
+    let resolved = Bug::among(Bug::of_kafka(), name).into_iter();
     // A name can mean one bug above its others, as `KIP-320` means the brokers' bug. `KIP-534` does not.
-    let lead = Known::named(name);
-    lead.into_iter().chain(resolved.filter(|bug| lead.is_none_or(|lead| lead.name() != bug.name()))).collect()
+    let lead = Bug::named(name);
+    lead.into_iter().chain(resolved.filter(|bug| lead != Some(*bug))).collect()
 }
 
 /// Parses a configuration's name. A bug's name at its start stands for the configuration of that bug's counterexample.
@@ -80,7 +77,7 @@ pub(crate) fn mistake_in(registry: &Registry, violating: ViolatingPath<'_>, diag
             && run.is_in(instance, registry)
             && run.path.as_ref().map_or_else(has_no_spare_step, |own| own == path)
     };
-    let causes = [mistake.cause.finding().map(Known::Finding), past_bug_of(&mistake.cause).map(Known::Fixed)];
+    let causes = [mistake.cause.finding(), past_bug_of(&mistake.cause)];
     for bug in causes.into_iter().flatten().filter_map(NamedBug::of) {
         if is_run_of(&bug, &bug.shortest) {
             return mistake.established();

@@ -1,26 +1,27 @@
 //! What the name of one bug selects. Every command reads this value, and none looks up a bug's run elsewhere.
 //!
 //! A finding has its runs in its data file, a known limit in `model/data/hunt/paths`, and a bug of Kafka's history in
-//! `fixtures/history.yaml`. The design of the last kind has only this one bug, so that no other bug takes part.
+//! `fixtures/bugs/history.yaml`. The design of the last kind has only this one bug, so that no other bug takes part.
 
 use std::sync::Arc;
 
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
-use fencepost_fixtures::variants::history::{Bug, release_table};
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug, Status};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, Registry, variant_of_release};
 
+use crate::cause::stored_runs;
 use super::designs;
-use crate::bugs::{Known, counterexample};
+use crate::bugs::{counterexample};
 use crate::cause::{Cause, Diagnosis, Repair};
 
 /// A bug that a model shows. Building it runs no search.
 #[derive(Clone, Debug)]
 pub(crate) struct NamedBug {
-    pub(crate) known: Known,
+    pub(crate) known: &'static Bug,
     /// `None` if no rule of its model fixes it.
     pub(crate) fix: Option<Repair>,
     /// The run that `check` confirms and that the bug's traces start from. It is a shortest violation in its
@@ -50,23 +51,23 @@ pub(crate) struct Violation {
 
 impl NamedBug {
     /// Returns `None` if no model has a counterexample for the bug.
-    pub(crate) fn of(known: Known) -> Option<Self> {
-        let (fix, shortest, longer) = match known {
-            Known::Finding(finding) => {
-                let property = finding.properties.first().filter(|_| !finding.path.is_empty())?;
-                let (configuration, story) = finding.story();
-                let shortest = BugRun::new(finding.configuration, property, Some(finding.path));
-                (Repair::of(finding), shortest, Some(BugRun::new(configuration, property, Some(story))))
+    pub(crate) fn of(known: &'static Bug) -> Option<Self> {
+        let (fix, shortest, longer) = match known.status {
+            Status::Finding => {
+                let property = known.properties.first().filter(|_| !known.path.is_empty())?;
+                let (configuration, story) = known.story();
+                let shortest = BugRun::new(known.configuration, property, Some(known.path));
+                (Repair::of(known), shortest, Some(BugRun::new(configuration, property, Some(story))))
             }
-            Known::Fixed(bug) => {
-                let told = designs().told.get(&bug.id);
+            Status::Past => {
+                let told = designs().told.get(known.name);
                 let told = told.map(|[configuration, id, path]| BugRun::new(configuration, id, Some(path)));
-                (Some(Repair::of_bug(bug)?), example(bug)?, told)
+                (Some(Repair::of(known)?), example(known)?, told)
             }
-            Known::Limit(limit, protocol) => {
-                let record = limit.steps(protocol)?;
+            Status::Limit => {
+                let record = stored_runs(known).next()?;
                 let path = Some(record.path.as_str()).filter(|path| !path.is_empty());
-                (limit.fix.clone(), BugRun::new(&record.configuration, &record.property, path), None)
+                (Repair::of(known), BugRun::new(&record.configuration, &record.property, path), None)
             }
         };
         Some(Self { known, fix, longer: longer.filter(|run| *run != shortest), shortest })
@@ -78,21 +79,21 @@ impl NamedBug {
     }
 
     pub(crate) fn name(&self) -> String {
-        self.known.name()
+        self.known.name.to_owned()
     }
 
     /// Its name and its title. A planted bug that only resembles the ticket says so.
     pub(crate) fn heading(&self) -> String {
-        format!("{}: {}", self.past().map_or_else(|| self.name(), Bug::run_name), self.known.title())
+        format!("{}: {}", self.past().map_or_else(|| self.name(), Bug::run_name), self.known.title)
     }
 
     /// Its entry in Kafka's history.
     pub(crate) fn past(&self) -> Option<&'static Bug> {
-        if let Known::Fixed(bug) = self.known { Some(bug) } else { None }
+        self.known.as_past()
     }
 
-    pub(crate) fn finding(&self) -> Option<&'static Finding> {
-        if let Known::Finding(finding) = self.known { Some(finding) } else { None }
+    pub(crate) fn finding(&self) -> Option<&'static Bug> {
+        self.known.as_finding()
     }
 
     /// Its fix, unless that rule adds a worse bug. Such a rule only serves to recognise the cause.
@@ -102,23 +103,23 @@ impl NamedBug {
 
     /// True if the diagnosis names this bug.
     pub(crate) fn is_cause(&self, diagnosis: &Diagnosis) -> bool {
-        diagnosis.known().is_some_and(|cause| match self.known {
-            Known::Finding(finding) => cause.reported_finding().is_some_and(|other| other.name == finding.name),
-            Known::Fixed(bug) => past_bug_of(cause) == Some(bug),
-            Known::Limit(limit, _) => cause.limit().is_some_and(|other| other.name() == limit.name()),
+        diagnosis.known().is_some_and(|cause| match self.known.status {
+            Status::Finding => cause.reported_finding().is_some_and(|other| other.name == self.known.name),
+            Status::Past => past_bug_of(cause) == Some(self.known),
+            Status::Limit => cause.limit().is_some_and(|other| other.name == self.known.name),
         })
     }
 }
 
 /// The bug of Kafka's history that is this cause. One that Kafka has not fixed is a known limit with the same fix.
 pub(super) fn past_bug_of(cause: &Cause) -> Option<&'static Bug> {
-    let has_its_fix = |bug: &Bug| cause.repair().is_some_and(|repair| Repair::of_bug(bug) == Some(repair));
-    cause.kafka_bug().or_else(|| release_table().bugs.iter().find(|bug| bug.fixed.is_empty() && has_its_fix(bug)))
+    let has_its_fix = |bug: &Bug| cause.repair().is_some_and(|repair| Repair::of(bug) == Some(repair));
+    cause.kafka_bug().or_else(|| Bug::past().find(|bug| bug.fixed_in.is_empty() && has_its_fix(bug)))
 }
 
 fn example(bug: &'static Bug) -> Option<BugRun> {
     if let [design, property, path @ ..] = &bug.example[..] {
-        return Some(BugRun::new(&format!("{}/{design}", bug.protocol), property, path.first().map(String::as_str)));
+        return Some(BugRun::new(&format!("{}/{design}", bug.protocol), property, path.first().copied()));
     }
     let (of_release, property) = counterexample(bug, None)?;
     let name = Name::of(&of_release);
@@ -165,8 +166,8 @@ mod tests {
     fn the_shortest_run_of_a_fixed_bug_has_that_bug_as_its_cause() {
         let registry = Registry::shipped();
         let diagnoser = Diagnoser::quick(&registry);
-        let fixed = release_table().bugs.iter().filter(|bug| !bug.fixed.is_empty());
-        for bug in fixed.map(Known::Fixed).filter_map(NamedBug::of) {
+        let fixed = Bug::past().filter(|bug| !bug.fixed_in.is_empty());
+        for bug in fixed.filter_map(NamedBug::of) {
             let Violation { instance, path, property } =
                 bug.shortest.open(&registry, &Limits::default()).expect("a run");
             let case = diagnoser.case_at(instance.as_ref(), &path, property).expect("a violation");

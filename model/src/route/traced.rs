@@ -3,8 +3,9 @@
 //! The design of a bug in Kafka's history has only that bug. Its trace has the same steps in a whole release, so that this
 //! release passes it.
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
 use fencepost_registry::release::Release;
 
@@ -17,8 +18,8 @@ impl NamedBug {
     /// release's design has it.
     pub(crate) fn release(&self) -> Option<KafkaRelease> {
         let bug = self.past()?;
-        let changes = release_table().bugs.iter().filter(|other| other.protocol == bug.protocol);
-        let changes = changes.flat_map(|other| other.fixed.iter().copied().chain([other.since]));
+        let changes = Bug::past().filter(|other| other.protocol == bug.protocol);
+        let changes = changes.flat_map(|other| other.fixed_in.iter().copied().chain([other.since]));
         changes.chain(lines()).filter(|release| bug.is_played_in(*release)).max()
     }
 
@@ -26,14 +27,14 @@ impl NamedBug {
     pub(crate) fn traced(&self, shortest: &Violation, registry: &Registry) -> Result<Violation, String> {
         let Some((bug, release)) = self.past().zip(self.release()) else { return Ok(shortest.clone()) };
         let case = self.moved_to(bug, release, shortest, registry);
-        let case = case.ok_or_else(|| format!("The steps of {} do not show it in Kafka {release}.", bug.id))?;
+        let case = case.ok_or_else(|| format!("The steps of {} do not show it in Kafka {release}.", bug.name))?;
         Ok(Violation { instance: case.config.instance, path: case.path, property: shortest.property })
     }
 
     /// The same steps under the rules and all the bugs of the release, if they show the violation there.
     fn moved_to(&self, bug: &Bug, release: KafkaRelease, shortest: &Violation, registry: &Registry) -> Option<Case> {
         let protocol = &bug.protocol;
-        let (configuration, path) = match designs().exported.get(&bug.id) {
+        let (configuration, path) = match designs().exported.get(bug.name) {
             Some([bounds, path]) => (format!("{protocol}/{release}/{bounds}"), path.parse().expect("a valid path")),
             None => (self.shortest.configuration.clone(), shortest.path.clone()),
         };
@@ -45,8 +46,8 @@ impl NamedBug {
         let mut question = in_release(&configuration, start, registry).ok()?;
         question.bounds.extend(Release::of(protocol, &start.to_string())?.missing_bounds());
         let newer = release.bugs().filter(|other| other.protocol == *protocol && !other.affects(start));
-        let newer = newer.filter(|other| Repair::of_bug(other).is_some() && !other.is_withdrawn());
-        question.rules.extend(newer.map(|other| (other.id.clone(), "undone".to_owned())));
+        let newer = newer.filter(|other| Repair::of(other).is_some() && !other.is_withdrawn());
+        question.rules.extend(newer.map(|other| (other.name.to_owned(), "undone".to_owned())));
         let script = own.stored_script(&path).ok()?;
         Diagnoser::quick(registry).case(question, own.find_property(shortest.property).ok()?, &script)
     }

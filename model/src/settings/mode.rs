@@ -4,7 +4,7 @@
 //! which counts unless some node has the roles of `KRaft`.
 
 use fencepost_fixtures::program::lines;
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 
 /// The condition of the history for a fix that needs `KRaft`.
 pub(super) const USES_ZOOKEEPER: &str = "the cluster uses ZooKeeper";

@@ -4,21 +4,21 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
+use fencepost_bugs::{Bug};
 
 use crate::demos::runs;
 
 /// Every release at which some bug starts or ends, or on which a demo has run.
 static DISTINCT: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
     let history = release_table();
-    let findings = Finding::all().flat_map(|finding| {
-        let since = finding.since.and_then(KafkaRelease::named);
-        runs(finding.name).map(|(ran, _)| ran).chain(since).chain(finding.fixed_in())
+    let findings = Bug::findings().flat_map(|finding| {
+        let since = finding.stated_since;
+        runs(finding.name).map(|(ran, _)| ran).chain(since).chain(finding.fixed_in.iter().copied())
     });
-    let starts = history.bugs.iter().map(|bug| bug.since).chain(history.features.iter().map(|feature| feature.since));
-    let fixes = history.bugs.iter().flat_map(|bug| bug.fixed.clone());
+    let starts = Bug::past().map(|bug| bug.since).chain(history.features.iter().map(|feature| feature.since));
+    let fixes = Bug::past().flat_map(|bug| bug.fixed_in.clone());
     findings.chain(starts).chain(fixes).chain(history.last_patches.clone()).collect()
 });
 

@@ -7,6 +7,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::plot::{Line, Played, Plot, Turn};
 use fencepost_engine::verbs::Move;
@@ -81,10 +82,11 @@ impl Story {
                 schedule.event(index).map(|event| (event.verb, &event.arguments[..]))
             },
         };
+        let oldest = oldest_release(&self.given);
         let plot = Plot {
             lines: (0..self.steps.len()).map(line).collect(),
             turn: &|index, step| schedule.turn(index, step),
-            release: oldest_release(&self.given),
+            is_before: &|name| oldest.is_some_and(|oldest| oldest < KafkaRelease::named(name).expect("a known release")),
             baseline: baseline.map(ModelInstance::protocol),
         };
         let played = instance.play(&plot, limits);

@@ -1,7 +1,7 @@
 //! The stories that the KIPs tell. Each has a second file with the fix, whose name ends in `-fixed`, and some have a third
 //! with a rejected design.
 
-use fencepost_fixtures::variants::history::Bug;
+use fencepost_bugs::{Bug};
 
 macro_rules! stories {
     ($($name:literal $(and $rejected:literal)? for $bug:literal),* $(,)?) => {
@@ -45,7 +45,7 @@ pub(crate) fn shipped(name: &str) -> Option<&'static str> {
 
 /// The name and the title of each story about a bug or its KIP.
 pub(crate) fn stories_of(bug: &Bug) -> Vec<(&'static str, &'static str)> {
-    let own = STORIES.iter().filter(|(_, about, _)| bug.id == *about || bug.names.iter().any(|name| name == about));
+    let own = STORIES.iter().filter(|(_, about, _)| bug.name == *about || bug.names.iter().any(|name| name == about));
     let title =
         |file: &'static str| file.lines().find_map(|line| line.strip_prefix("title: ")).expect("a story has a title");
     own.map(|(name, _, files)| (*name, title(files[0].1))).collect()

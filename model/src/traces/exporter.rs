@@ -71,7 +71,7 @@ impl<V: Vocabulary> Rendered<V> {
 /// closest variant.
 fn variant_name<'a, V: Vocabulary>(design: &Design<'_>, configuration: &'a str) -> &'a str {
     let named = configuration.split(['/', '+']).nth(1).unwrap_or(configuration);
-    let named = variants::resolve(V::PROTOCOL, named).map_or(named, |closest| closest.name);
+    let named = fencepost_bugs::resolve(V::PROTOCOL, named).map_or(named, |closest| closest.name);
     let matching = variants::of(V::PROTOCOL).filter(|variant| (design.has_rules_of)(variant));
     matching.map(|variant| variant.name).min_by_key(|name| *name != named).unwrap_or(named)
 }

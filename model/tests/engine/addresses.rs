@@ -4,8 +4,8 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
-use fencepost_fixtures::variants::history::release_table;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::history::{release_table};
+use fencepost_bugs::{Bug};
 
 use crate::answers::with_files;
 use crate::program::Folder;
@@ -62,8 +62,8 @@ fn first_row<'a>(index: &'a str, name: &str) -> Option<&'a str> {
 fn every_name_of_a_bug_is_an_address_and_comes_first_in_the_search() {
     let server = Server::start(&Folder::new(), "");
     let index = server.get("");
-    let findings = Finding::all().flat_map(|finding| finding.other_names().chain([finding.name]));
-    let past = release_table().bugs.iter().flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
+    let findings = Bug::findings().flat_map(|finding| finding.other_names().chain([finding.name]));
+    let past = Bug::past().flat_map(|bug| bug.other_names().chain([bug.name]));
     for name in findings.chain(past) {
         let link = server.target(&name.to_uppercase().replace('-', "_"));
         assert_eq!(first_row(&index, name), Some(&*link), "{name}");

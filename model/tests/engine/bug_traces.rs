@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use fencepost_fixtures::variants::bug_names::normalized;
-use fencepost_fixtures::variants::history::release_table;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::names::{normalized};
+use fencepost_bugs::history::{release_table};
+use fencepost_bugs::{Bug};
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -120,7 +120,7 @@ fn a_fix_whose_patch_is_withdrawn_comes_with_a_warning() {
 #[ignore = "runs in the regression run"]
 fn every_bug_exports_its_two_traces_or_says_why_not() {
     let names =
-        release_table().bugs.iter().map(|bug| bug.id.as_str()).chain(Finding::all().map(|finding| finding.name));
+        Bug::past().map(|bug| bug.name).chain(Bug::findings().map(|finding| finding.name));
     for name in names.map(normalized) {
         let (folder, export) = (Folder::new(), format!("export {name} --directory t"));
         let (code, text) = folder.run(&export);

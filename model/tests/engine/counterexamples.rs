@@ -7,7 +7,7 @@ use fencepost_engine::protocol::Catalogue;
 use fencepost_engine::simulate::random_path;
 use fencepost_model::render::show;
 use fencepost_registry::Registry;
-use fencepost_registry::findings::FINDINGS;
+use fencepost_bugs::{Bug};
 use {
     fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
     fencepost_replication as replication,
@@ -49,7 +49,7 @@ fn a_finding_its_short_id_and_its_trace_are_the_same_counterexample() {
 #[test]
 fn the_story_of_every_finding_ends_with_its_harm() {
     let registry = Registry::shipped();
-    for finding in FINDINGS {
+    for finding in Bug::modelled_findings() {
         let (configuration, path) = finding.story();
         let timeline =
             registry.resolve(configuration).expect("a configuration").timeline(&path.parse().expect("a path"));
@@ -89,8 +89,7 @@ fn stored_and_searched_lists_of_violations_agree() {
 
 #[test]
 fn the_pictures_in_the_manual_are_current() {
-    let pictures: Vec<_> = FINDINGS
-        .iter()
+    let pictures: Vec<_> = Bug::modelled_findings()
         .filter_map(|finding| {
             Some((finding.name, fs::read_to_string(format!("../docs/images/{}.svg", finding.name)).ok()?))
         })

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::Bug;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::release::Release;
 use serde_json::{Value, json};
 
@@ -11,7 +12,7 @@ use crate::program::Folder;
 
 /// Each release at which a model can change.
 fn releases() -> BTreeSet<KafkaRelease> {
-    let of_bugs = release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().copied().chain([bug.since]));
+    let of_bugs = Bug::past().flat_map(|bug| bug.fixed_in.iter().copied().chain([bug.since]));
     let of_changes = release_table().changes.iter().flat_map(|change| change.first_releases().into_iter());
     KafkaRelease::lines().chain(of_bugs).chain(of_changes).collect()
 }
@@ -24,7 +25,7 @@ fn require_the_law(releases: &BTreeSet<KafkaRelease>) {
         for release in releases.iter().filter(|release| Release::of(model, &release.to_string()).is_some()) {
             for (name, story) in stories {
                 let mut tickets = story["except"].as_array().into_iter().flatten();
-                if tickets.any(|id| release.bugs().any(|bug| *id == bug.id.as_str())) {
+                if tickets.any(|id| release.bugs().any(|bug| *id == bug.name)) {
                     continue;
                 }
                 let set = story.get("set").cloned().unwrap_or_else(|| json!({}));

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::Bug;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::history::{release_table};
 use serde_json::Value;
 
 use crate::findings::{folder, statuses};
@@ -23,12 +24,12 @@ fn names(list: &Value) -> impl Iterator<Item = &str> {
 fn a_report_has_exactly_the_bugs_of_its_release() {
     let folder = Folder::new();
     let releases: BTreeSet<_> =
-        release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).collect();
+        Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).collect();
     for release in releases {
         let command = format!("findings --release {release} --set eligible.leader.replicas.version=1 --json r.json");
         let (text, report) = (expect(&folder, &command, 0, &[]), &folder.report()["releases"][0]);
         let listed: BTreeSet<_> = names(&report["fixed_later"]).chain(names(&report["unfixed"])).collect();
-        assert_eq!(listed, release.bugs().map(|bug| bug.id.as_str()).collect(), "{release}");
+        assert_eq!(listed, release.bugs().map(|bug| bug.name).collect(), "{release}");
         assert!(listed.iter().all(|id| text.contains(&format!("\n{id}: "))), "{text}");
     }
 }
@@ -46,7 +47,7 @@ fn fixes_and_changes_have_their_backports() {
         ("KAFKA-15608", "2.1.1 4.4.0", "2.0.1 2.1.0"),
         ("KAFKA-7385", "2.0.0", "0.11.0.2 1.1.1 2.0.1"),
     ] {
-        let has = |name| release(name).bugs().any(|bug| bug.id == id);
+        let has = |name| release(name).bugs().any(|bug| bug.name == id);
         assert!(with.split(' ').all(has) && !without.split(' ').any(has), "{id}");
     }
     let change = release_table().changes.iter().find(|change| change.id == "KAFKA-18723").expect("a change");

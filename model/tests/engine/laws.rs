@@ -3,23 +3,23 @@
 use std::fs;
 
 use fencepost_engine::simulate::Random;
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::design::{Design, Family, Fix};
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::design::{Design, Family};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_registry::release::fixes;
 use fencepost_registry::shipped::Shipped;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
 /// Calls `test` for each model that has fixes, with the names of its variants and of the releases at which a bug starts or ends.
-fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Fix])) {
+fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Bug])) {
     for model in Shipped::all() {
-        let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: fixes() };
+        let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: Bug::of_kafka() };
         let releases =
-            release_table().bugs.iter().flat_map(|bug| bug.fixed.iter().chain([&bug.since])).map(ToString::to_string);
+            Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).map(ToString::to_string);
         let mut names: Vec<_> = releases.chain(family.variants.iter().map(|variant| variant.name.to_owned())).collect();
         names.sort();
         names.dedup();
@@ -31,7 +31,7 @@ fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Fix]))
     }
 }
 
-fn with(family: &Family<'_>, start: &Design, fixes: &[&Fix], state: &str) -> Design {
+fn with(family: &Family<'_>, start: &Design, fixes: &[&Bug], state: &str) -> Design {
     let rules: Vec<_> = fixes.iter().map(|fix| (fix.name.to_owned(), state.to_owned())).collect();
     family.changed(start, &rules).expect("valid rules").design
 }
@@ -53,7 +53,7 @@ fn a_fix_moves_a_design_only_in_its_own_direction_and_its_own_keys() {
             );
             for (key, _) in [applied.changes_from(&start), undone.changes_from(&start)].concat() {
                 let is_own =
-                    fix.rules.iter().any(|(own, _)| *own == key) || fix.bug.is_some_and(|bug| bug.key() == key);
+                    fix.fixed_rules().any(|(own, _)| own == key) || fix.as_past().is_some_and(|bug| bug.key() == key);
                 assert!(
                     is_own || [&applied, &undone].iter().all(|one| one.rules[&key] == start.rules[&key]),
                     "{label}"
@@ -82,9 +82,9 @@ fn the_order_of_fixes_in_one_direction_does_not_matter() {
 fn a_release_lacks_a_fix_exactly_if_the_history_lists_its_bug() {
     for_each_model(|family, names, fixes| {
         for design in names.iter().filter_map(|name| family.design(name)) {
-            for (fix, bug) in fixes.iter().filter_map(|fix| Some((fix, fix.bug?))) {
+            for (fix, bug) in fixes.iter().filter_map(|fix| Some((fix, fix.as_past()?))) {
                 let Some(release) = design.release.filter(|release| bug.since <= *release) else { continue };
-                assert_eq!(design.has(fix), !bug.affects(release) || bug.is_withdrawn(), "{} in {release}", bug.id);
+                assert_eq!(design.has(fix), !bug.affects(release) || bug.is_withdrawn(), "{} in {release}", bug.name);
             }
         }
     });
@@ -92,9 +92,9 @@ fn a_release_lacks_a_fix_exactly_if_the_history_lists_its_bug() {
 
 #[test]
 fn a_release_that_fixes_a_finding_leaves_the_older_ones_unchanged() {
-    let (model, known) = (Shipped::named("replication").expect("a model"), Fix::named(fixes(), "lost-ack")[0]);
-    let fixed = Vec::from_iter(KafkaRelease::named("4.3.1"));
-    let invented = vec![Fix { fixed, rules: known.rules.clone(), aliases: Vec::new(), ..*known }].leak();
+    let (model, known) = (Shipped::named("replication").expect("a model"), Bug::among(Bug::of_kafka(), "lost-ack")[0]);
+    let invented = vec![known.clone()].leak();
+    invented[0].fixed_in = Vec::from_iter(KafkaRelease::named("4.3.1"));
     let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: invented };
     let has_fix = ["3.9", "4.3.0", "4.3.1", "4.4"].map(|name| family.design(name).expect("a design").has(known));
     assert_eq!(has_fix, [false, false, true, true]);
@@ -109,12 +109,12 @@ fn a_fix_keeps_the_bounds_and_the_full_name_keeps_the_fix() {
             [config.bounds, config.rules].map(|keys| keys.into_iter().map(|key| key.value).collect::<Vec<_>>());
         (config.instance.name().to_owned(), values)
     };
-    for bug in &release_table().bugs {
+    for bug in Bug::past() {
         let Some([bounds, _]) = &bug.shown_by else { continue };
         let mutant = bug.mutant.as_ref().map_or_default(|mutant| format!("+{mutant}"));
         for (mutant, state) in [(mutant.as_str(), "applied"), ("", "undone")] {
             let start = format!("{}/latest{mutant}/{bounds}", bug.protocol);
-            let changed = build(&format!("{start}:rule.{}={state}", bug.id));
+            let changed = build(&format!("{start}:rule.{}={state}", bug.name));
             assert_eq!(changed.1[0], build(&start).1[0], "{start}");
             assert_eq!(build(&changed.0), changed);
         }
@@ -126,7 +126,7 @@ fn flags_a_name_a_short_file_and_a_printed_file_ask_the_same() {
     let (folder, mut random) = (Folder::new(), Random::new(0, 0));
     for_each_model(|family, names, fixes| {
         let mut fixes = fixes.to_vec();
-        fixes.retain(|fix| fix.bug.is_none_or(|bug| bug.in_reference.is_none()));
+        fixes.retain(|fix| fix.as_past().is_none_or(|bug| bug.in_reference.is_none()));
         for state in ["applied", "undone"] {
             let (name, fix) =
                 (format!("{}/{}/general", family.models[0], random.pick(names)), random.pick(&fixes).name);

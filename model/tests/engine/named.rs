@@ -6,9 +6,9 @@ use std::io::{BufRead, BufReader};
 use std::panic::catch_unwind;
 use std::process::Stdio;
 
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
-use fencepost_registry::findings::FINDINGS;
+use fencepost_bugs::{Bug};
 
 use crate::answers::words;
 use crate::program::Folder;
@@ -27,9 +27,9 @@ const SAMPLE: [&str; 7] = [
 
 /// The names of all findings, past bugs and known limits that a model shows.
 fn all_names() -> BTreeSet<String> {
-    let past = release_table().bugs.iter().filter(|bug| bug.shown_by.is_some() || !bug.example.is_empty());
-    let mut names: BTreeSet<_> = past.map(|bug| bug.id.clone()).collect();
-    names.extend(FINDINGS.iter().map(|finding| finding.name.to_owned()));
+    let past = Bug::past().filter(|bug| bug.shown_by.is_some() || !bug.example.is_empty());
+    let mut names: BTreeSet<_> = past.map(|bug| bug.name.to_owned()).collect();
+    names.extend(Bug::modelled_findings().map(|finding| finding.name.to_owned()));
     for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/data/hunt/paths")).expect("a folder") {
         let text = fs::read_to_string(file.expect("an entry").path()).expect("text");
         let limits = text.lines().filter_map(|line| line.strip_prefix("- about: limit-"));
@@ -169,7 +169,7 @@ fn a_column_of_any_bugs_table_can_be_opened() {
 #[test]
 fn a_path_of_the_users_fails_in_its_length_only_if_it_is_a_shortest_one() {
     let folder = Folder::new();
-    let finding = FINDINGS.iter().find(|finding| finding.name == "epoch-of-an-emptied-marker").expect("a finding");
+    let finding = Bug::modelled_findings().find(|finding| finding.name == "epoch-of-an-emptied-marker").expect("a finding");
     let show = |path: &str| format!("show {} --path {path}", finding.configuration);
     expect(&folder, &show(finding.path), 0, &["fails in 10 steps"]);
     assert!(!expect(&folder, &show(finding.story().1), 0, &["in this run of 11 steps"]).contains("fails in"));

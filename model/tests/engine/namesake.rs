@@ -9,7 +9,7 @@ use fencepost_model::engine::world::WorldState;
 use fencepost_model::registry::Registry;
 use fencepost_model::testing::{Program, run};
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 use stateright::actor::{Actor, Id, Out};
 
 use crate::program::Folder;
@@ -91,7 +91,7 @@ impl Catalogue for Counter {
 impl Exported for Counter {}
 
 fn name() -> &'static str {
-    Finding::named(FINDING).expect("a finding").configuration
+    Bug::modelled_finding(FINDING).expect("a finding").configuration
 }
 
 fn registries() -> [Registry; 2] {

@@ -1,7 +1,8 @@
 //! The name of a Kafka release selects what that release does.
 
-use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::{Bug, release_table};
+use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::{Bug};
+use fencepost_bugs::history::{release_table};
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -84,7 +85,7 @@ fn assert_explains(configuration: &str, property: &str, cause: &str) {
 #[ignore = "runs in the regression run"]
 fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
     let folder = Folder::new();
-    for bug in &release_table().bugs {
+    for bug in Bug::past() {
         let Some([bounds, property]) = bug.shown_by.as_ref().filter(|_| !bug.is_withdrawn()) else { continue };
         let candidates = [
             "0.10.2.2", "0.11.0.0", "0.11.0.3", "2.0.0", "2.1.0", "2.3.1", "2.4.0", "2.6.0", "2.8.0", "3.0.0", "3.4.0",
@@ -99,7 +100,7 @@ fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
 
 #[test]
 fn a_backported_fix_counts_only_on_its_branch() {
-    let bug = release_table().bugs.iter().find(|bug| bug.id == "KAFKA-13727").expect("a bug");
+    let bug = Bug::past().find(|bug| bug.name == "KAFKA-13727").expect("a bug");
     for (name, is_affected) in [
         ("0.10.2", false),
         ("2.8.1", true),
@@ -201,15 +202,15 @@ fn words(text: &str) -> String {
 }
 
 fn withdrawn() -> Vec<&'static Bug> {
-    let all: Vec<_> = release_table().bugs.iter().filter(|bug| bug.is_withdrawn()).collect();
-    assert!(all.iter().any(|bug| bug.id == "KAFKA-8335") && all.iter().all(|bug| bug.mutant.is_some()));
+    let all: Vec<_> = Bug::past().filter(|bug| bug.is_withdrawn()).collect();
+    assert!(all.iter().any(|bug| bug.name == "KAFKA-8335") && all.iter().all(|bug| bug.mutant.is_some()));
     all
 }
 
 #[test]
 fn a_withdrawn_mutant_is_never_called_kafkas_bug() {
     let folder = Folder::new();
-    for bug @ Bug { id, since, .. } in withdrawn() {
+    for bug @ Bug { name: id, since, .. } in withdrawn() {
         let mut texts = vec![
             expect(&folder, &format!("findings {id}"), 0, &[]),
             expect(&folder, &format!("findings {id} --release {since} --format full"), 0, &[]),
@@ -286,8 +287,8 @@ fn a_marker_that_a_key_supersedes_keeps_its_header_for_its_producer() {
 fn the_manual_counts_the_bugs_that_kafka_ran_and_names_the_withdrawn_ones() {
     let page = words(include_str!("../../../docs/reference/releases.md"));
     let runs: serde_json::Value = serde_json::from_str(include_str!("../../data/results/releases.json")).expect("JSON");
-    let all = release_table().bugs.len();
-    let ran = release_table().bugs.iter().filter(|bug| bug.demo.is_some() || runs.get(&bug.id).is_some()).count();
+    let all = Bug::past().len();
+    let ran = Bug::past().filter(|bug| bug.demo.is_some() || runs.get(&bug.name).is_some()).count();
     assert!(page.contains(&format!("{all} bugs, {ran} have")) && page.contains(&format!("The other {} ", all - ran)));
-    assert!(withdrawn().iter().all(|bug| page.contains(&bug.id)));
+    assert!(withdrawn().iter().all(|bug| page.contains(&bug.name)));
 }

@@ -1,7 +1,8 @@
 //! From a bug's name to its comparison, its steps and its page. `.ci/checks/route.py` follows every name on to a replay.
 
-use fencepost_fixtures::variants::bug_names::{cites, resolve};
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::Bug;
+use fencepost_bugs::names::cites;
+use fencepost_bugs::history::{release_table};
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -10,20 +11,25 @@ fn words(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+/// The past bugs that a name selects.
+fn resolve(name: &str) -> Vec<&'static str> {
+    Bug::among(Bug::past().as_slice(), name).iter().map(|bug| bug.name).collect()
+}
+
 #[test]
 fn a_name_selects_its_bugs_in_any_spelling() {
     for name in ["KIP-279", "kip279", "Kip 279", "kafka_6361"] {
-        assert_eq!(resolve(name, []), ["KAFKA-6361"]);
+        assert_eq!(resolve(name), ["KAFKA-6361"]);
     }
-    assert_eq!(resolve("KIP-534", []), ["KAFKA-4545", "KAFKA-8522"]);
-    assert_eq!(resolve("KIP-320", []), ["KIP-320", "KAFKA-7747"]);
-    assert!(resolve("KIP-27", []).is_empty() && !cites("see KIP-279", "KIP-27"));
+    assert_eq!(resolve("KIP-534"), ["KAFKA-4545", "KAFKA-8522"]);
+    assert_eq!(resolve("KIP-320"), ["KIP-320", "KAFKA-7747"]);
+    assert!(resolve("KIP-27").is_empty() && !cites("see KIP-279", "KIP-27"));
 }
 
 #[test]
 fn every_historic_bug_says_what_goes_wrong() {
-    for bug in &release_table().bugs {
-        assert!(bug.mistake.is_some(), "{} has no `mistake`", bug.id);
+    for bug in Bug::past() {
+        assert!(bug.mistake.is_some(), "{} has no `mistake`", bug.name);
     }
 }
 

@@ -4,10 +4,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, Progress, StopReason};
 use fencepost_engine::simulate::Random;
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::history::{release_table};
 use fencepost_model::testing::check::Options;
 use fencepost_model::testing::check::Watcher;
 use fencepost_model::testing::check::{Item, execute};
@@ -73,7 +74,7 @@ fn no_bound_on_a_kip_panics() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn no_bound_on_any_bug_panics() {
-    let bugs: Vec<_> = release_table().bugs.iter().map(|bug| bug.id.replace(' ', "-")).collect();
+    let bugs: Vec<_> = Bug::past().map(|bug| bug.name.replace(' ', "-")).collect();
     assert_no_panic(&KIPS.map(str::to_owned), 8..68, 30_000);
     assert_no_panic(&bugs, 0..120, 30_000);
 }

@@ -1,7 +1,7 @@
 //! The rules that do harm, and planted bugs. The comparison must find each of them.
 
 use fencepost_engine::comparison::compare;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 
 use crate::rules::{patch_rule, rules_of};
 use crate::{compared, graph};
@@ -45,7 +45,7 @@ fn no_patch_and_no_fixed_variant_has_a_harmful_rule() {
     for model in crate::MODELS {
         assert_eq!(rules_of(model, "fixed").iter().find(|rule| is_listed("harmful", model, rule)), None);
     }
-    for finding in Finding::all().filter(|one| one.patch.is_some() && one.patch_withdrawn.is_none()) {
+    for finding in Bug::findings().filter(|one| one.patch.is_some() && one.patch_withdrawn.is_none()) {
         assert!(patch_rule(finding).is_none_or(|rule| !has_a_cost(finding.protocol, &rule)), "{}", finding.name);
     }
 }

@@ -2,7 +2,7 @@
 
 use fencepost_engine::keys::text;
 use fencepost_registry::config::Question;
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::Bug;
 
 use crate::{MODELS, REGISTRY};
 
@@ -27,13 +27,13 @@ fn joined((key, value): (&str, &str)) -> String {
 }
 
 /// The rule that does what a finding's patch does.
-pub(crate) fn patch_rule(finding: &Finding) -> Option<String> {
+pub(crate) fn patch_rule(finding: &Bug) -> Option<String> {
     finding.patch_rule.or(finding.rule).map(joined)
 }
 
-fn needs(finding: &Finding) -> Vec<String> {
+fn needs(finding: &Bug) -> Vec<String> {
     let needed = finding.patch_needs.iter().flat_map(|patch| {
-        let other = Finding::all().find(|other| other.patch == Some(patch)).expect("a finding has this patch");
+        let other = Bug::findings().find(|other| other.patch == Some(patch)).expect("a finding has this patch");
         patch_rule(other).into_iter().chain(needs(other))
     });
     needed.collect()
@@ -44,7 +44,7 @@ impl Fix {
     pub(crate) fn all(model: &str) -> Vec<Self> {
         let kafka = rules_of(model, "latest");
         let mut fixes = Vec::new();
-        for finding in Finding::all() {
+        for finding in Bug::findings() {
             let own = [finding.rule, finding.patch_rule].into_iter().flatten();
             let known = own.filter(|(key, _)| kafka.iter().any(|rule| rule.starts_with(&format!("{key}="))));
             fixes.extend(known.map(|rule| Self { rule: joined(rule), needs: needs(finding), has_finding: true }));
@@ -67,7 +67,7 @@ impl Fix {
 
 #[test]
 fn the_rule_of_every_finding_is_compared() {
-    for finding in Finding::all() {
+    for finding in Bug::findings() {
         let (model, Some(rule)) = (finding.protocol, patch_rule(finding)) else { continue };
         assert!(MODELS.contains(&model) && Fix::all(model).iter().any(|fix| fix.rule == rule), "{}", finding.name);
     }

@@ -1,13 +1,13 @@
-//! Tests that `FINDINGS`, the list of known Kafka bugs, agrees with the model and with `model/matrix`.
+//! Tests that the findings agree with the model and with `model/matrix`.
 
 use fencepost_engine::path::Indices;
 use fencepost_registry::Registry;
-use fencepost_registry::findings::FINDINGS;
+use fencepost_bugs::{Bug};
 
 #[test]
 fn each_stored_path_is_a_shortest_counterexample() {
     let registry = Registry::shipped();
-    for finding in FINDINGS {
+    for finding in Bug::modelled_findings() {
         let path: Indices = finding.path.parse().expect("a path");
         let violated = registry.find(finding.configuration).expect("a configuration").violated(&path).expect("it fits");
         assert!(violated.iter().any(|property| property.id == finding.properties[0]), "{}", finding.name);

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Document, TraceId};
 
 use super::plan::{Plan, history_test};
@@ -18,14 +18,14 @@ use crate::replay::standard::Standard;
 
 /// The tests of one bug that a whole run would also use on this target.
 pub(super) struct Route {
-    pub(super) fix: &'static Fix,
+    pub(super) fix: &'static Bug,
     pub(super) traces: Vec<Document>,
     pub(super) histories: Option<&'static BugTest>,
 }
 
 impl Route {
     /// `None` if only Kafka's exact responses could rule the bug out.
-    pub(super) fn of(fix: &'static Fix, plan: &Plan<'_>, view: View<'_>) -> Option<Self> {
+    pub(super) fn of(fix: &'static Bug, plan: &Plan<'_>, view: View<'_>) -> Option<Self> {
         let histories = history_test(fix).filter(|(mode, test)| plan.fits(mode) && !plan.allows(test.promise));
         let traces = traces_of(&fix.name.replace(' ', "-")).into_iter().map(|fixture| fixture.document);
         let (traces, controls) =
@@ -125,9 +125,9 @@ impl Work {
 /// One KIP can have bugs in two protocols, and a driver may have only one. Returns each twin of the other,
 /// with its counterexample.
 fn of_other_protocol(files: &[Document], plan: &Plan<'_>) -> Vec<[TraceId; 2]> {
-    let kips = |fix: &'static Fix| fix.aliases.iter().copied().chain([fix.name]).filter(|it| it.starts_with("KIP-"));
+    let kips = |fix: &'static Bug| fix.other_names().chain([fix.name]).filter(|it| it.starts_with("KIP-"));
     let twins: Vec<_> = files.iter().filter_map(|trace| Some((trace.header(), tested_by(trace.header())?))).collect();
-    let has = |fix: &Fix| plan.hello.protocols.contains(&protocol_of(fix));
+    let has = |fix: &Bug| plan.hello.protocols.contains(&protocol_of(fix));
     let tested: Vec<_> = twins.iter().filter(|(_, (fix, _))| has(fix)).flat_map(|(_, (fix, _))| kips(fix)).collect();
     let others = twins.iter().filter(|(_, (fix, _))| !has(fix) && kips(fix).any(|kip| tested.contains(&kip)));
     others.map(|(twin, (_, counterexample))| [twin.id.clone(), (*counterexample).clone()]).collect()

@@ -21,7 +21,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::design::Design;
+use fencepost_bugs::design::{Design};
 use fencepost_fixtures::yaml::YamlError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

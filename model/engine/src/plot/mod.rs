@@ -11,8 +11,6 @@ mod search;
 
 use std::any::Any;
 
-use fencepost_fixtures::variants::KafkaRelease;
-
 pub use self::graph::Run;
 pub(crate) use self::search::play;
 pub use self::search::{Blocked, Played};
@@ -43,8 +41,8 @@ pub struct Plot<'a> {
     pub lines: Vec<Line<'a>>,
     /// Takes the index of the next line, which is the number of lines after the last.
     pub turn: &'a dyn Fn(usize, &Move) -> Turn,
-    /// The oldest release that the design stands for.
-    pub release: Option<KafkaRelease>,
+    /// True if the design also stands for a release before the one with this name.
+    pub is_before: &'a dyn Fn(&str) -> bool,
     /// The same model without one of its rules, for [`Played::differs`].
     pub baseline: Option<&'a dyn Any>,
 }

@@ -141,7 +141,7 @@ pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) ->
     let progress = Progress { unique: graph.nodes.len() as u64, generated, depth: 0 };
     let counted = Counted { progress, failed, applied, ignored: None, cut, cost: Cost::since(start) };
     let stuck = (cut.is_none() && reached < end).then_some(reached);
-    let deviations = deviations.by_line.into_iter().filter(|(_, since)| since.is_after(plot.release)).collect();
+    let deviations = deviations.by_line.into_iter().filter(|(_, since)| (plot.is_before)(since.release)).collect();
     Played { counted, violations, calm, stuck, blocked, idle, deviations, differs: false }
 }
 
@@ -197,7 +197,7 @@ impl Search<'_> {
         for (node, state) in ready {
             self.model.enter(&state);
             let Obstacle { by, reason, .. } =
-                self.model.obstacle(verb, arguments).in_release(self.plot.release, self.deviations.open);
+                self.model.obstacle(verb, arguments).in_release(self.plot.is_before, self.deviations.open);
             match by {
                 By::NoEffect => {
                     self.entries[position + 1].push((node, None, state));

@@ -6,20 +6,21 @@ mod cluster;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use proptest::prelude::*;
 use strum::VariantArray;
 
 use self::cluster::{Cluster, Dice, Output, Source};
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
+use crate::bugs::claims::{claims_of};
 use crate::settings::{Check, Effect, Scope, Setting, Settings, Version};
 
 /// For each bug, the conditions that rule it out.
 static CLAIMS: LazyLock<BTreeSet<Vec<&str>>> = LazyLock::new(|| {
-    let ruling = |bug: Known| {
-        bug.claims().into_iter().filter(|(_, effect)| *effect == Effect::RulesOut).map(|(one, _)| one).collect()
+    let ruling = |bug: &'static Bug| {
+        claims_of(bug).into_iter().filter(|(_, effect)| *effect == Effect::RulesOut).map(|(one, _)| one).collect()
     };
-    Known::all().map(ruling).collect()
+    Bug::all().map(ruling).collect()
 });
 
 /// A client's file, and its consumer's `group.protocol`, `enable.auto.commit` and `group.instance.id`.

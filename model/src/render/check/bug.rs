@@ -2,14 +2,15 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::Status;
 use fencepost_engine::program;
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::config::Question;
 use indexmap::{IndexMap, IndexSet};
 
 use super::comparison;
 use super::grid::{self, Totals, cell, holds, violated};
-use crate::bugs::Known;
+use fencepost_bugs::{Bug};
 use crate::cause::{Length, rejected_in};
 use crate::check::outcome::{CheckResult, Run};
 use crate::check::progress::short;
@@ -175,9 +176,9 @@ impl<'a> Compared<'a> {
 
     fn headline(&self) -> String {
         let label =
-            |bug: &NamedBug| bug.past().map_or_else(|| bug.name(), fencepost_fixtures::variants::history::Bug::label);
+            |bug: &NamedBug| bug.past().map_or_else(|| bug.name(), fencepost_bugs::Bug::label);
         let (name, first) = (&self.comparison.name, &self.comparison.bugs[0].0);
-        let Some(kip) = self.comparison.kip else { return format!("{}: {}", label(first), first.known.title()) };
+        let Some(kip) = self.comparison.kip else { return format!("{}: {}", label(first), first.known.title) };
         let doubt =
             if self.bugs().all(|bug| self.confirmation(bug).is_some()) { "" } else { "This run did not confirm that " };
         let bugs: Vec<_> =
@@ -187,7 +188,7 @@ impl<'a> Compared<'a> {
 
     fn heading(&self, column: Column) -> String {
         let (name, bug) = (&self.comparison.name, &self.comparison.bugs[0].0);
-        let is_fixed_in_kafka = bug.past().is_some_and(|bug| !bug.fixed.is_empty());
+        let is_fixed_in_kafka = bug.past().is_some_and(|bug| !bug.fixed_in.is_empty());
         let is_latest =
             |table: &Table| table.column(Column::Latest).is_some_and(|one| std::ptr::eq(one, table.before()));
         match (column, self.comparison.kip) {
@@ -248,25 +249,28 @@ impl<'a> Compared<'a> {
 
     /// What goes wrong, the evidence for it, and the command that shows it.
     fn explanation(&self, bug: &NamedBug) -> String {
-        let (mistake, evidence) = match (bug.known, releases_and_fix(bug.known).0) {
-            (Known::Fixed(past), _) => (past.mistake.as_deref(), run_or_read(past)),
-            (Known::Limit(_, protocol), _) => (None, format!("It is a known limit, which the {protocol} model shows.")),
-            (Known::Finding(finding), releases) => {
-                let fixed = match finding.fixed_in {
-                    [] => "Kafka has not fixed it.".to_owned(),
-                    releases => format!("Kafka has fixed it in {}.", releases.join(", ")),
+        let known = bug.known;
+        let evidence = match known.status {
+            Status::Past => run_or_read(known),
+            Status::Limit => format!("It is a known limit, which the {} model shows.", known.protocol),
+            Status::Finding => {
+                let fixed = if known.fixed_in.is_empty() {
+                    "Kafka has not fixed it.".to_owned()
+                } else {
+                    format!("Kafka has fixed it in {}.", known.fixed_releases())
                 };
+                let (releases, _) = releases_and_fix(known);
                 let shown = if releases.is_empty() {
                     "Only the model shows it.".to_owned()
                 } else {
                     format!("We reproduced it on {releases}.")
                 };
-                (finding.mistake, format!("{fixed} {shown}"))
+                format!("{fixed} {shown}")
             }
         };
         let lead = if self.comparison.bugs.len() > 1 { bug.name() } else { "The bug".to_owned() };
         let mut sentences: Vec<_> =
-            mistake.map(|text| format!("{lead}: {text}")).into_iter().chain([evidence]).collect();
+            known.mistake.map(|text| format!("{lead}: {text}")).into_iter().chain([evidence]).collect();
         if self.comparison.kip.is_none() {
             sentences.push(
                 self.confirmation(bug)

@@ -85,7 +85,7 @@ impl Totals {
             [_, true] => {
                 self.left += 1;
                 let is_plain_limit = |cause: &Cause| {
-                    cause.limit().is_some_and(|limit| limit.report.is_none()) && cause.reported_finding().is_none()
+                    cause.limit().is_some_and(|limit| !limit.is_reported()) && cause.reported_finding().is_none()
                 };
                 let named = after.causes.get(id).filter(|one| !one.known().is_some_and(is_plain_limit));
                 self.causes.insert(named.and_then(Diagnosis::label));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use fencepost_fixtures::program::wrap;
-use fencepost_registry::findings::FINDINGS;
+use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
@@ -76,11 +76,11 @@ pub(super) fn protocol(runs: &[&Run]) -> String {
     }
     let (all, caught) = (mutants.len(), mutants.values().filter(|is_caught| **is_caught).count());
     let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
-    let is_shown = |run: &&Run, finding: &fencepost_registry::findings::Finding| {
+    let is_shown = |run: &&Run, finding: &fencepost_bugs::Bug| {
         finding.shows_in(run.instance.model(), run.instance.name())
             && run.judged.verdicts.iter().any(Verdict::is_violation)
     };
-    let findings = FINDINGS.iter().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
+    let findings = Bug::modelled_findings().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
     let sampled =
         runs.iter().filter(|run| run.instance.walks().is_some()).map(|run| Name::of(run.instance.name()).bounds);
     let left = runs.iter().flat_map(|run| &run.unviolated).flat_map(|rest| &rest.unchecked).map(|left| left.when);

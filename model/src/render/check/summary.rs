@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use fencepost_engine::program;
 use fencepost_fixtures::program::wrap;
-use fencepost_registry::findings::FINDINGS;
+use fencepost_bugs::{Bug};
 use indexmap::{IndexMap, IndexSet};
 
 use super::answer::{Answer, Caveat};
@@ -193,8 +193,7 @@ impl<'a> Summary<'a> {
                 .find(|one| !one.run.passes() && one.commands().is_empty())
                 .map(|one| one.run.arguments().to_owned());
         }
-        let finding = FINDINGS
-            .iter()
+        let finding = Bug::modelled_findings()
             .find(|it| self.answers.iter().any(|one| it.shows_in(one.run.instance.model(), one.run.instance.name())));
         let first = |Answer { run, violations, .. }: &Answer<'_>| {
             Some(format!("{} --violates {}", run.arguments(), run.property_name(&violations.first()?.property)))

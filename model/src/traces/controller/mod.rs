@@ -11,7 +11,7 @@ use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
 use fencepost_fixtures::{Document, variants};
-use fencepost_registry::findings::Finding;
+use fencepost_bugs::{Bug};
 
 use crate::traces::exporter::configuration;
 
@@ -27,7 +27,7 @@ fn name_in_traces(mutant: Mutant) -> Option<String> {
 /// True for the twin of a finding whose rule the fixed variant lacks, because that does harm.
 fn is_twin_without_fix(origin: &Origin) -> bool {
     let Origin::Twin { of, .. } = origin else { return false };
-    let rule = of.as_str().rsplit_once("/finding/").and_then(|(_, name)| Finding::named(name)?.rule);
+    let rule = of.as_str().rsplit_once("/finding/").and_then(|(_, name)| Bug::modelled_finding(name)?.rule);
     rule.is_some_and(|(key, _)| serde_json::json!(ControllerRules::FIXED)[key] == false)
 }
 

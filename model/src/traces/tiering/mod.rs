@@ -6,13 +6,14 @@
 
 mod steps;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::parts::one_actor::step_of;
 use fencepost_engine::protocol::{Exported, Goal, Walk};
 use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
-use fencepost_fixtures::variants::history::release_table;
+use fencepost_bugs::history::{release_table};
 use fencepost_fixtures::variants::reference::ReferenceRules;
 use fencepost_fixtures::variants::{self, TruncationRule};
 use fencepost_tiering::Tiering;
@@ -27,8 +28,8 @@ const FIXED_IN_TRACES: &str = "proposal-kept";
 
 /// The mutant that the header names, if the design has bugs of Kafka's history.
 fn first_historic(setting: &Setting) -> Option<String> {
-    let is_planted = |name: &String| setting.bugs.iter().any(|mutant| mutant.to_string() == *name);
-    release_table().bugs.iter().filter_map(|bug| bug.mutant.clone()).find(is_planted)
+    let is_planted = |name: &&str| setting.bugs.iter().any(|mutant| mutant.to_string() == *name);
+    Bug::past().filter_map(|bug| bug.mutant).find(is_planted).map(str::to_owned)
 }
 
 /// The exporter of this model.

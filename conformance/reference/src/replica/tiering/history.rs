@@ -1,4 +1,4 @@
-//! The bugs of tiered storage that Kafka has fixed. `fixtures/history.yaml` describes them.
+//! The bugs of tiered storage that Kafka has fixed. `fixtures/bugs/history.yaml` describes them.
 
 use std::collections::BTreeSet;
 
