@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use serde::Deserialize;
 
 /// What a finding's demo showed on one release.

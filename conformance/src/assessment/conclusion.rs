@@ -1,8 +1,8 @@
 //! The exit code of a run, the reasons for it, and the conclusion in a sentence. Every format shows the same.
 
+use fencepost_bugs::Bug;
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::counted;
-use fencepost_bugs::{Bug};
 use fencepost_run::UNFINISHED;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 

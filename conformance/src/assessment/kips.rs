@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 use fencepost_fixtures::{Protocol, TraceId};
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};

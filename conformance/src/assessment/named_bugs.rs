@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, TraceId};
 
 use super::Assessment;
@@ -189,9 +189,7 @@ impl Assessment {
             let name = match named[..] {
                 [] => continue,
                 [fix] => fix.name,
-                [first, ..] => {
-                    first.other_names().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name)
-                }
+                [first, ..] => first.other_names().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name),
             };
             // A trace that another argument has selected too has the worse of two verdicts.
             let own = ids.iter().filter(|id| standards.get(*id).is_some_and(|all| all.len() == 1));

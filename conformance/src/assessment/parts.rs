@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_bugs::Bug;
 use fencepost_fixtures::consumer::CONSUMER;
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Document, compaction, fencing, replication};
 
 use super::promises::Judged;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
+use fencepost_bugs::Bug;
 use fencepost_fixtures::names::BrokerName;
-use fencepost_bugs::{Bug};
 use fencepost_fixtures::{Document, Protocol, TraceId, corpus};
 
 use crate::assessment::named_bugs::TwinResult;

@@ -10,8 +10,8 @@ mod reading;
 use std::collections::BTreeSet;
 use std::fmt;
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_fixtures::TraceId;
-use fencepost_bugs::{KafkaRelease};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use strum::Display;

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use fencepost_bugs::Bug;
 use fencepost_conformance::testing::failing_traces;
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
 
 use crate::sandbox::Sandbox;
 

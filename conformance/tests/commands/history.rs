@@ -2,11 +2,11 @@
 
 use std::fmt::Debug;
 
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::design::Family;
 use fencepost_fixtures::trace::Protocol;
-use fencepost_bugs::design::{Family};
-use fencepost_fixtures::variants::values::{Variant};
-use fencepost_bugs::{KafkaRelease};
-use fencepost_fixtures::variants::{reference};
+use fencepost_fixtures::variants::reference;
+use fencepost_fixtures::variants::values::Variant;
 use fencepost_reference::{coordinator, storage};
 
 /// Asserts that the history explains each field that changes from one release to the next. Returns their number.

@@ -138,6 +138,7 @@ impl Declared {
 }
 
 impl<P: Protocol> Events<P> {
+    #[must_use]
     pub fn new() -> Self
     where
         P: Eventful,
@@ -179,6 +180,7 @@ impl<P: Protocol> Events<P> {
 
     /// The events so far, one bit each.
     #[inline]
+    #[must_use]
     pub fn bits(&self) -> u64 {
         self.seen.load(Ordering::Relaxed)
     }
@@ -235,6 +237,15 @@ impl<P: Protocol> Events<P> {
             steps.push(declared.named(bits).chain(last).map(str::to_owned).chain(labels).collect());
         }
         steps
+    }
+}
+
+impl<P: Protocol> Default for Events<P>
+where
+    P: Eventful,
+{
+    fn default() -> Self {
+        Self::new()
     }
 }
 

@@ -21,6 +21,7 @@ pub struct Fairness<P: Protocol> {
 }
 
 /// Returns the first goal that is not met. A goal that others depend on must come before them.
+#[must_use]
 pub fn first_unmet(goals: &[(&'static str, bool)]) -> Option<&'static str> {
     goals.iter().find(|(_, is_met)| !is_met).map(|(goal, _)| *goal)
 }

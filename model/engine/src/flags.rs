@@ -23,6 +23,7 @@ impl PropertyFlags {
 
     /// Evaluates in `state` the violations and preconditions whose bits are set in `self`, and returns those that are
     /// true.
+    #[must_use]
     pub fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
         let mut flags = [Self::default()];
         self.add_to(world, std::slice::from_ref(state), &mut flags);

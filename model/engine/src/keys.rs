@@ -99,6 +99,7 @@ impl About {
     }
 
     /// The options of a [`Key::choice`]. Other keys have none.
+    #[must_use]
     pub fn options(&self) -> &[Value] {
         if let Domain::Choice(options) = &self.domain { options } else { &[] }
     }
@@ -275,6 +276,7 @@ impl<'a> Key<'a> {
     }
 
     /// Replaces a long list of allowed values by a description.
+    #[must_use]
     pub fn allowing(mut self, summary: &'static str) -> Self {
         self.about.summary = Some(summary);
         self
@@ -282,12 +284,14 @@ impl<'a> Key<'a> {
 
     /// Declares a fault that the key enables unless it is 0, `false` or `none`. It has occurred once a step has `event`.
     /// Reports call it `words`.
+    #[must_use]
     pub fn fault(self, event: impl Into<&'static str>, words: &'static str) -> Self {
         let enabled = is_on(&self.about.value);
         self.fault_if(enabled, event, words)
     }
 
     /// Like [`Self::fault`], where the key's value alone does not say if the user asked for the fault.
+    #[must_use]
     pub fn fault_if(mut self, enabled: bool, event: impl Into<&'static str>, words: &'static str) -> Self {
         let key = self.about.name.clone();
         self.about.faults.push(Fault { event: event.into(), words, key, enabled, unblocked: true, needs: None });
@@ -295,6 +299,7 @@ impl<'a> Key<'a> {
     }
 
     /// Says what else the last fault needs. `met` is false if the other keys certainly rule that out.
+    #[must_use]
     pub fn needs(mut self, met: bool, what: &'static str) -> Self {
         let fault = self.about.faults.last_mut().expect("the key has a fault");
         (fault.unblocked, fault.needs) = (met, Some(what));
@@ -302,16 +307,19 @@ impl<'a> Key<'a> {
     }
 
     /// Adds the name of the Kafka setting that has the same meaning.
+    #[must_use]
     pub fn kafka(self, name: &'static str) -> Self {
         self.kafka_as(name, |value, _| value.to_owned())
     }
 
+    #[must_use]
     pub fn kafka_as(mut self, name: &'static str, translate: Translate) -> Self {
         self.about.kafka_name = Some((name, translate));
         self
     }
 
     /// Adds the name of a Kafka setting that switches on the events that this bound limits.
+    #[must_use]
     pub fn kafka_switch(self, name: &'static str) -> Self {
         self.kafka_as(name, |value, budget| match value.to_ascii_lowercase().as_str() {
             "true" => budget.as_u64().unwrap_or(0).max(1).to_string(),
@@ -352,6 +360,7 @@ pub fn only_existing_brokers(
 }
 
 /// Translates a Kafka setting that turns a feature off with 0.
+#[must_use]
 pub fn positive(value: &str, _: &Value) -> String {
     value.parse::<u64>().map_or_else(|_| value.to_owned(), |number| (number > 0).to_string())
 }

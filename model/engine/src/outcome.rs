@@ -42,10 +42,12 @@ pub struct Impact {
 
 impl Impact {
     /// The outcome in a model that does not tell its records apart.
+    #[must_use]
     pub fn losing(has_lost: bool) -> Self {
         Self { lost: has_lost.into(), acknowledged: 1, ..Self::default() }
     }
 
+    #[must_use]
     pub fn with(mut self, service: Service, is_provided: bool) -> Self {
         self.services |= u8::from(is_provided) << service as u8;
         self

@@ -28,6 +28,7 @@ pub struct Scene {
 
 impl Scene {
     /// A scene with one column per offset below `end`, and at least one.
+    #[must_use]
     pub fn of_offsets(end: u8) -> Self {
         Self { columns: (0..end.max(1)).map(|offset| format!("offset {offset}")).collect(), ..Self::default() }
     }
@@ -172,6 +173,7 @@ impl Row {
         fact.or_else(|| self.pointers.iter().find(|(own, _)| *own == name).map(|(_, column)| column.to_string()))
     }
 
+    #[must_use]
     pub fn cell(&self, column: u8) -> Option<&Cell> {
         self.cells.iter().find(|cell| cell.column == column)
     }
@@ -215,6 +217,7 @@ impl Harm {
     }
 
     /// Highlights one of a row's facts or pointers.
+    #[must_use]
     pub fn mark_fact(mut self, row: impl Display, fact: &'static str) -> Self {
         self.facts.push((row.to_string(), fact));
         self
@@ -226,12 +229,14 @@ impl Harm {
         self.mark_as(row, column, label)
     }
 
+    #[must_use]
     pub fn mark_as(mut self, row: impl Display, column: u8, label: impl Display) -> Self {
         self.marks.push((row.to_string(), column, label.to_string()));
         self
     }
 
     /// Points to a cell that the culprit should agree with.
+    #[must_use]
     pub fn compare(mut self, row: impl Display, column: u8, label: impl Display) -> Self {
         self.evidence.push((row.to_string(), column, label.to_string()));
         self

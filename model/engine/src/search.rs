@@ -150,6 +150,7 @@ pub struct Labels {
     pub cut: Option<StopReason>,
 }
 
+#[must_use]
 pub fn labels_in(space: StateSpace, count: usize, bound: usize, limits: &Limits) -> Labels {
     let enough = |survey: &SearchResult| survey.progress.unique >= bound as u64;
     let survey =

@@ -41,6 +41,7 @@ pub enum Deviation {
 }
 
 impl Move {
+    #[must_use]
     pub fn event(at: &'static str, verb: &'static str, arguments: &[&'static str]) -> Self {
         let arguments = SmallVec::from(arguments);
         let (is_routine, is_blocked, idle, effect, rivals, deviation) = Default::default();
@@ -53,14 +54,17 @@ impl Move {
         named(&BROKERS, &[broker]).is_some_and(|id| self.rivals >> id & 1 == 1)
     }
 
+    #[must_use]
     pub fn delivery(from: &'static str, to: &'static str, message: &'static str) -> Self {
         Self { from, ..Self::event(to, "deliver", &[from, to, message]).routine() }
     }
 
+    #[must_use]
     pub fn routine(self) -> Self {
         self.routine_if(true)
     }
 
+    #[must_use]
     pub fn routine_if(self, is_routine: bool) -> Self {
         Self { is_routine, ..self }
     }
@@ -77,6 +81,7 @@ pub fn numeral(number: impl TryInto<usize>) -> &'static str {
 pub const BROKERS: [&str; 4] = ["A", "B", "C", "D"];
 
 /// The position among `names` of the first argument that is one of them.
+#[must_use]
 pub fn named(names: &[&str], arguments: &[&str]) -> Option<u8> {
     arguments.iter().find_map(|word| (0..).zip(names).find_map(|(id, name)| (name == word).then_some(id)))
 }
@@ -159,37 +164,45 @@ pub struct Obstacle {
 }
 
 impl Obstacle {
+    #[must_use]
     pub fn new(by: By, reason: &str) -> Self {
         Self { by, reason: reason.to_owned(), since: None, depends_on_deviation: false }
     }
 
+    #[must_use]
     pub fn only(by: By, reason: &str) -> Option<Self> {
         Self::first(&[(true, by, reason)])
     }
 
     /// The first reason whose condition is true.
+    #[must_use]
     pub fn first(reasons: &[(bool, By, &str)]) -> Option<Self> {
         reasons.iter().find(|(applies, ..)| *applies).map(|&(_, by, reason)| Self::new(by, reason))
     }
 
     /// Makes `node` the subject of the reason.
+    #[must_use]
     pub fn of(self, node: &str) -> Self {
         Self { reason: format!("{node} {}", self.reason), ..self }
     }
 
     /// Makes it a limit of the model in the releases before `release`. `before` says what those did.
+    #[must_use]
     pub fn since(self, release: &'static str, before: &'static str) -> Self {
         Self { since: Some(Since { release, before }), ..self }
     }
 
     /// Makes it a limit of the model while a [`Deviation`] lasts in some run.
+    #[must_use]
     pub fn unless_deviated(self) -> Self {
         Self { depends_on_deviation: true, ..self }
     }
 
     pub(super) fn in_release(self, is_before: &dyn Fn(&str) -> bool, deviation: Option<Since>) -> Self {
         let mut reasons = self.since.into_iter().chain(deviation.filter(|_| self.depends_on_deviation));
-        let Some(Since { release: first, before }) = reasons.find(|since| is_before(since.release)) else { return self };
+        let Some(Since { release: first, before }) = reasons.find(|since| is_before(since.release)) else {
+            return self;
+        };
         let reason = self.reason.split_once("; see ").map_or(&*self.reason, |(reason, _)| reason);
         Self::new(By::Limit, &format!("{reason} in the model, but before Kafka {first}, {before}"))
     }

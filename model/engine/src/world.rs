@@ -41,11 +41,13 @@ pub(super) const STATE_HASHER: ahash::RandomState =
 
 /// Stateright's id for the actor with this index.
 #[inline]
+#[must_use]
 pub fn to(index: u8) -> Id {
     Id::from(usize::from(index))
 }
 
 #[inline]
+#[must_use]
 pub fn index_of(id: Id) -> u8 {
     u8::try_from(usize::from(id)).expect("an actor's index fits a byte")
 }

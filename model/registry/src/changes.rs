@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 
 use super::config::QuestionError;
 use super::{UnknownName, release};

@@ -6,9 +6,8 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-pub use fencepost_fixtures::program::key_and_value;
 use fencepost_bugs::Bug;
-use fencepost_bugs::history::{release_table};
+pub use fencepost_fixtures::program::key_and_value;
 use serde_json::Value;
 
 use super::changes::{about, append_changes, apply_bounds};

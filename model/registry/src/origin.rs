@@ -1,7 +1,7 @@
 //! What the name `PROTOCOL/VARIANT[+MUTANT]/BOUNDS` selects, before a question changes any rule or bound.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::design::{Design};
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::design::Design;
 
 use super::UnknownName;
 use super::changes::{about, apply_bounds};

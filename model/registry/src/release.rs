@@ -1,18 +1,15 @@
 //! What a model adds to a [`Design`]: the bounds of the features that a release lacks, the mutants that have an effect
 //! within the bounds, and the assumptions that a report must state.
 
-use std::sync::LazyLock;
-
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::design::{Design, Family, PRESENT};
-use fencepost_bugs::{Bug};
 pub use fencepost_bugs::design::{FIXED, closest};
-use fencepost_bugs::history::{release_table};
 
 use super::GENERAL;
 use super::config::Question;
 use super::shipped::Shipped;
-use crate::{terms};
+use crate::terms;
 use fencepost_engine::keys::{About, Key, text};
 
 /// The design of a variant or a release, with the mutants that the model has. `mutant` replaces those.
@@ -20,8 +17,7 @@ pub(super) fn start(family: &Family<'_>, name: &str, mutant: Option<&str>) -> Op
     let mut design = family.design(name)?;
     design.planted.retain(|bug| bug.mutant.is_some());
     if mutant.is_some() {
-        design.planted =
-            family.own_fixes().filter_map(Bug::planted).filter(|bug| bug.mutant.as_deref() == mutant).collect();
+        design.planted = family.own_fixes().filter_map(Bug::planted).filter(|bug| bug.mutant == mutant).collect();
     }
     Some(design)
 }
@@ -41,7 +37,7 @@ pub(super) fn check_planted(bugs: &[&Bug], mutant: Option<&str>) -> Result<(), S
 
 /// True if the bug's mutant can have an effect within `bounds`.
 pub(super) fn has_effect(bug: &Bug, bounds: &[About]) -> bool {
-    terms::meet(&bug.only_with, &|name| bounds.iter().find(|key| key.name == name).map(|key| text(&key.value)))
+    terms::meet(bug.only_with, &|name| bounds.iter().find(|key| key.name == name).map(|key| text(&key.value)))
 }
 
 /// A fix that a question applies or undoes, and that may have no effect.
@@ -158,8 +154,12 @@ impl Release {
     #[must_use]
     pub fn of(protocol: &str, name: &str) -> Option<Self> {
         let shipped = Shipped::named(protocol)?;
-        let family =
-            Family { models: &[protocol], variants: (shipped.variants)(), fixed: shipped.fixed, fixes: Bug::of_kafka() };
+        let family = Family {
+            models: &[protocol],
+            variants: (shipped.variants)(),
+            fixed: shipped.fixed,
+            fixes: Bug::of_kafka(),
+        };
         Self::new(shipped.name, &start(&family, name, None)?)
     }
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::Bug;
 use fencepost_bugs::design::{Changed, Design};
-use fencepost_bugs::{Bug};
 use serde_json::{Value, json};
 
 use super::changes::{about, apply_rules};
@@ -78,7 +78,8 @@ impl<P: Tunable> RuleSet<P> {
         let mut rules = with_rules(&own.collect::<Vec<_>>())?;
 
         let changed_rules = design.changes_from(&start);
-        let applied = family.own_fixes().filter(|fix| design.has(fix) && !start.has(fix)).filter_map(|fix| fix.as_past());
+        let applied =
+            family.own_fixes().filter(|fix| design.has(fix) && !start.has(fix)).filter_map(|fix| fix.as_past());
         let assumptions = origin.release.as_ref().and_then(|release| release.assumptions(&applied.collect::<Vec<_>>()));
         if name.mutant.is_some() && !start.planted.is_empty() {
             // The mutant stands for one of Kafka's bugs. It stays in the name unless a fix changes the design's mutants.

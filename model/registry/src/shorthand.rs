@@ -1,13 +1,13 @@
 //! The short names that people type: a finding for its configuration, and a Kafka release for its variant.
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 
 use super::config::{Question, QuestionError};
 use super::names::Name;
 use super::release::{Release, closest};
 use super::shipped::Shipped;
 use super::{GENERAL, OWN_MODEL, Registry, UnknownName, matches};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 use fencepost_engine::protocol::Tier;
 
 /// The variant with this name, or the one that is closest to this release.

@@ -12,10 +12,10 @@ use serde_json::Value;
 use super::config::{Question, QuestionError};
 use super::origin::Origin;
 use super::rule_set::RuleSet;
+use fencepost_bugs::Bug;
+use fencepost_bugs::design::Family;
 use fencepost_engine::harness::tunable::{Tunable, Variant};
 use fencepost_engine::protocol::Configuration;
-use fencepost_bugs::design::{Family};
-use fencepost_bugs::{Bug};
 
 /// A cache starts afresh beyond this many entries, because a server can receive any number of questions.
 const MOST_ENTRIES: usize = 500;
@@ -50,12 +50,7 @@ impl<P: Tunable> Tables<P> {
     }
 
     pub(super) fn family(&self) -> Family<'_> {
-        Family {
-            models: const { &[P::NAME] },
-            variants: &self.variants,
-            fixed: P::FIXED,
-            fixes: Bug::of_kafka(),
-        }
+        Family { models: const { &[P::NAME] }, variants: &self.variants, fixed: P::FIXED, fixes: Bug::of_kafka() }
     }
 
     /// See [`Origin::new`].

@@ -3,14 +3,13 @@
 use std::borrow::Borrow;
 use std::fmt::Write;
 
+use fencepost_bugs::Harm;
 use fencepost_fixtures::program::{counted, wrap};
-use fencepost_bugs::{Harm};
 use indexmap::IndexMap;
 
 use super::advice;
 use super::text::{COLUMNS, by_feature, undecided};
 use super::{Assessment, Entry, Given, ReleaseSource, assumption};
-use fencepost_bugs::{Bug};
 use crate::render::text::{hanging, paragraph};
 
 /// The request for the output that settles what a broker can override. Backticks enclose the command.
@@ -118,7 +117,7 @@ pub(crate) fn losses(assessment: &Assessment, given: &Given, is_brief: bool) -> 
     let fixed = assessment.entries.iter().filter(|entry| entry.applies()).filter_map(Entry::fixed);
     for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
         let Some(target) = assessment.upgrade_for(&[bug]) else { continue };
-        let (id, advice) = (&bug.name, bug.advice.as_deref().unwrap_or_default());
+        let (id, advice) = (&bug.name, bug.advice.unwrap_or_default());
         let _ = writeln!(out, "{subject}: upgrade to {target}, which fixes {id}.");
         out += &indented(&format!("{}. {advice}", bug.title), 2);
         subject = format!("Kafka {}", assessment.release);
@@ -166,11 +165,12 @@ fn later_fixes(assessment: &Assessment) -> String {
     let waiting = || assessment.entries.iter().filter(|entry| assessment.awaits_fix(entry));
     let bugs: Vec<_> = waiting().map(|entry| entry.bug).collect();
     let Some(target) = assessment.upgrade_for(&bugs).filter(|_| !bugs.is_empty()) else { return String::new() };
-    let names: Vec<_> = waiting().map(|entry| qualified(entry.bug.name, entry.is_partly_fixed_in(target), false)).collect();
+    let names: Vec<_> =
+        waiting().map(|entry| qualified(entry.bug.name, entry.is_partly_fixed_in(target), false)).collect();
     let mut out = format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names));
     for bug in waiting().filter_map(Entry::fixed) {
         if bug.harm == Harm::Loss && bug.backport_request.is_empty() {
-            let name = qualified(&bug.name, bug.uncovered_in(target).is_some(), false);
+            let name = qualified(bug.name, bug.uncovered_in(target).is_some(), false);
             out += &hanging("  - ", &format!("{}. [{name}]", bug.title));
         }
     }

@@ -4,12 +4,12 @@
 use std::fmt::Write;
 
 use fencepost_bugs::Status;
-use fencepost_bugs::{Harm, KafkaRelease};
 use fencepost_bugs::{Bug, Likelihood, Takes};
+use fencepost_bugs::{Harm, KafkaRelease};
 use indexmap::IndexMap;
 
 use super::{Assessment, Entry};
-use crate::bugs::{runs};
+use crate::bugs::runs;
 use crate::render::text::hanging;
 use crate::settings::Effect;
 

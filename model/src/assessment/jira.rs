@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
-use fencepost_bugs::{Harm};
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
-use fencepost_bugs::{Kind};
+use fencepost_bugs::Bug;
+use fencepost_bugs::Harm;
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::Kind;
+use fencepost_bugs::history::release_table;
 
 use crate::bugs::{DemoResult, Presence, in_words, lines, runs};
 use crate::render::bug::{same_cause, seen, tested};
@@ -64,7 +64,7 @@ pub(crate) fn report(finding: &'static Bug) -> String {
 /// A request to fix a bug on the lines that lack Kafka's own fix.
 pub(crate) fn backport(bug: &Bug) -> String {
     let ran = |outcome| {
-        let with_it = runs(bug.demo.as_deref().unwrap_or_default()).filter(|(_, run)| run.bug == outcome);
+        let with_it = runs(bug.demo.unwrap_or_default()).filter(|(_, run)| run.bug == outcome);
         with_it.map(|(release, _)| release.to_string()).collect::<Vec<_>>().join(", ")
     };
     let affected = in_words(&lines().into_iter().filter(|line| bug.affects(*line)).collect::<Vec<_>>());
@@ -98,8 +98,13 @@ fn escaped(text: &str) -> String {
 
 /// The releases that were run, with the bug and without it.
 fn versions(finding: &Bug) -> String {
-    let listed =
-        finding.classes.iter().chain(&finding.cluster).chain(&finding.scripted).copied().filter_map(KafkaRelease::named);
+    let listed = finding
+        .classes
+        .iter()
+        .chain(&finding.cluster)
+        .chain(&finding.scripted)
+        .copied()
+        .filter_map(KafkaRelease::named);
     let mut ran: Vec<_> = listed.chain(runs(finding.name).map(|(ran, _)| ran)).collect();
     ran.sort_unstable();
     ran.dedup();

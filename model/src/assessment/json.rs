@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::text::{by_feature, undecided};
 use super::{Assessment, Entry, Given, Group, ReleaseSource};
-use crate::bugs::{runs};
+use crate::bugs::runs;
 
 pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
     let files: Vec<_> =

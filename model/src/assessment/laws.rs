@@ -1,15 +1,14 @@
 //! Laws that the reports keep for every known release, and for many settings.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::KafkaRelease;
 use proptest::prelude::*;
 use serde_json::Value;
 
 use super::upgrade::KNOWN;
 use super::{Assessment, Given, actions, json, lookup, text};
-use fencepost_bugs::{Bug};
-use crate::bugs::{Match};
+use crate::bugs::Match;
 use crate::settings::{ASSUMPTION, Setting};
+use fencepost_bugs::Bug;
 
 /// Values that each rule a bug out, permit a loss, or bring a fixed bug back.
 const VALUES: [(&str, &str); 11] = [
@@ -181,8 +180,7 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
         let mut all = actions::report(&assessments, &given);
         // These formats take longer, and only the first lines of their advice depend on the settings.
         if values.is_empty() {
-            let past: Vec<_> =
-                Bug::past().map(|bug| Match { bug, symptom: None }).collect();
+            let past: Vec<_> = Bug::past().map(|bug| Match { bug, symptom: None }).collect();
             all += &lookup::report(&past, &assessments[releases.len() - 1..], false);
             all += &text::report(&assessments, &given, false);
         }

@@ -6,11 +6,11 @@ use fencepost_engine::program;
 use indexmap::IndexMap;
 
 use super::Assessment;
-use fencepost_bugs::{Bug};
 use crate::bugs::{Match, search};
 use crate::render::bug::description;
 use crate::render::text::paragraph;
 use crate::settings::ASSUMPTION;
+use fencepost_bugs::Bug;
 
 /// The bugs that `text` names, and unless it is one bug's own name, those that have its words.
 pub(crate) fn matches(text: &str) -> Vec<Match> {

@@ -10,10 +10,10 @@ pub(crate) mod lookup;
 pub(crate) mod text;
 mod upgrade;
 
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
 use fencepost_bugs::{Bug, Status};
-use fencepost_bugs::history::{release_table};
-use fencepost_bugs::{Harm, KafkaRelease};
-use fencepost_registry::{terms};
+use fencepost_registry::terms;
 
 use crate::bugs::claims::{checked_on, claims_of, refutes, unused_feature};
 use crate::bugs::{DemoResult, Evidence, Presence, Setup, counterexample, is_modelled, runs};
@@ -181,7 +181,8 @@ impl Assessment {
                     Presence::Unknown("you use the early access of the new group coordinator".to_owned())
                 }
                 Presence::Present(_)
-                    if bug.needed_features().contains(&"KIP-500") && given.settings.mode.lacks_kraft_controller(release) =>
+                    if bug.needed_features().contains(&"KIP-500")
+                        && given.settings.mode.lacks_kraft_controller(release) =>
                 {
                     Presence::Unknown("it was shown only with the KRaft controller, and you use ZooKeeper".to_owned())
                 }
@@ -231,7 +232,8 @@ impl Assessment {
     /// The arguments of `show` for a bug that Kafka has fixed.
     pub(crate) fn counterexample(&self, bug: &'static Bug) -> String {
         let of_release = counterexample(bug, Some(self.release)).filter(|_| !bug.is_withdrawn());
-        of_release.map_or_else(|| bug.name.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
+        of_release
+            .map_or_else(|| bug.name.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
     }
 
     /// The release to upgrade to for the fixes of these bugs.
@@ -352,9 +354,9 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
             if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
         return Presence::Absent(reason, None);
     }
-    let is_shown = bug.shown_by.is_some() && !bug.is_withdrawn() && is_modelled(&bug.protocol, release);
+    let is_shown = bug.shown_by.is_some() && !bug.is_withdrawn() && is_modelled(bug.protocol, release);
     let read = if is_shown { Evidence::Model } else { Evidence::Sources };
-    let shown = runs(bug.demo.as_deref().unwrap_or_default())
+    let shown = runs(bug.demo.unwrap_or_default())
         .filter(|(ran, run)| ran.shares_branch(release) && run.bug == DemoResult::Present);
     Presence::Present([read].into_iter().chain(shown.map(|(ran, _)| Evidence::Run(Setup::Cluster, ran))).collect())
 }

@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Status;
+use fencepost_bugs::history::release_table;
 use fencepost_engine::program;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
-use fencepost_bugs::{Bug};
 use fencepost_registry::release::closest;
 use fencepost_registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
@@ -237,7 +237,7 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
         facts.extend(bug::feature(finding).map(|feature| format!("It needs {feature}.")));
     }
     if let Some(bug) = entry.fixed() {
-        let advice = bug.advice.as_deref().unwrap_or_default();
+        let advice = bug.advice.unwrap_or_default();
         let fixed = of.fixed_in(entry).unwrap_or_else(|| "no release".to_owned());
         facts.push(format!("Impact: {}. Fixed in {fixed}. {advice}", entry.bug.impact));
         facts.extend(bug.uncovered.map(str::to_owned));

@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::history::{Change, release_table};
-use fencepost_bugs::{Bug};
 
 use crate::bugs::{lines, runs};
 use crate::settings::Mode;

@@ -6,13 +6,13 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::history::{Feature, release_table};
 
-use fencepost_bugs::{Bug, Status};
 use super::{lines, runs};
 use crate::embedded::Model;
 use crate::settings::Effect;
+use fencepost_bugs::{Bug, Status};
 
 /// Each feature with a condition under which no request reaches its code.
 const UNUSED_IF: [(&str, &str); 6] = [
@@ -46,34 +46,39 @@ pub(crate) fn claims_of(bug: &Bug) -> Vec<(&'static str, Effect)> {
         of_protocol.retain(|condition| !bug.despite.contains(condition));
         return [with(&of_protocol, Effect::RulesOut), with(&bug.ruled_out_by, Effect::RulesOut)].concat();
     }
-    [with(&bug.ruled_out_by, Effect::RulesOut), with(&bug.rarer_with, Effect::MakesRarer), with(&bug.despite, Effect::None)].concat()
+    [
+        with(&bug.ruled_out_by, Effect::RulesOut),
+        with(&bug.rarer_with, Effect::MakesRarer),
+        with(&bug.despite, Effect::None),
+    ]
+    .concat()
 }
 
-    /// The feature that the bug needs, and that is not in use under this condition.
-    pub(crate) fn unused_feature(bug: &Bug, condition: &str) -> Option<&'static Feature> {
-        let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && bug.needed_features().contains(id))?;
-        release_table().features.iter().find(|feature| feature.id == *id)
-    }
+/// The feature that the bug needs, and that is not in use under this condition.
+pub(crate) fn unused_feature(bug: &Bug, condition: &str) -> Option<&'static Feature> {
+    let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && bug.needed_features().contains(id))?;
+    release_table().features.iter().find(|feature| feature.id == *id)
+}
 
-    /// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.
-    pub(crate) fn checked_on(bug: &Bug, condition: &str, effect: Effect) -> Vec<KafkaRelease> {
-                let by_model = searched().get(bug.name).and_then(|claims| claims.get(&key(condition, effect)));
-        let is_confirmed = |line: &KafkaRelease| {
-            let by_demo = by_demo(bug.name, condition, effect, *line);
-            by_demo.unwrap_or_else(|| by_model.is_some_and(|all| all.split(' ').any(|one| one == line.minor())))
-        };
-        lines().into_iter().filter(is_confirmed).collect()
-    }
+/// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.
+pub(crate) fn checked_on(bug: &Bug, condition: &str, effect: Effect) -> Vec<KafkaRelease> {
+    let by_model = searched().get(bug.name).and_then(|claims| claims.get(&key(condition, effect)));
+    let is_confirmed = |line: &KafkaRelease| {
+        let by_demo = by_demo(bug.name, condition, effect, *line);
+        by_demo.unwrap_or_else(|| by_model.is_some_and(|all| all.split(' ').any(|one| one == line.minor())))
+    };
+    lines().into_iter().filter(is_confirmed).collect()
+}
 
-    /// True if the demo has confirmed the claim on this line.
-    pub(crate) fn cluster_confirms(bug: &Bug, condition: &str, effect: Effect, line: KafkaRelease) -> bool {
-        by_demo(bug.name, condition, effect, line) == Some(true)
-    }
+/// True if the demo has confirmed the claim on this line.
+pub(crate) fn cluster_confirms(bug: &Bug, condition: &str, effect: Effect, line: KafkaRelease) -> bool {
+    by_demo(bug.name, condition, effect, line) == Some(true)
+}
 
-    /// True if the demo has shown the bug on some release, although this condition was met.
-    pub(crate) fn refutes(bug: &Bug, condition: &str) -> bool {
-        runs(bug.name).any(|(_, run)| run.ruled_out_by.get(condition) == Some(&false))
-    }
+/// True if the demo has shown the bug on some release, although this condition was met.
+pub(crate) fn refutes(bug: &Bug, condition: &str) -> bool {
+    runs(bug.name).any(|(_, run)| run.ruled_out_by.get(condition) == Some(&false))
+}
 
 fn by_demo(name: &str, condition: &str, effect: Effect, line: KafkaRelease) -> Option<bool> {
     let (_, run) = runs(name).find(|(ran, _)| ran.shares_branch(line))?;

@@ -12,10 +12,8 @@ mod laws;
 pub(crate) mod presence;
 mod search;
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::names::{normalized};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_registry::names::Name;
 use fencepost_registry::variant_of_release;
 
@@ -49,9 +47,9 @@ pub(crate) fn is_modelled(protocol: &str, release: KafkaRelease) -> bool {
 pub(crate) fn counterexample(bug: &'static Bug, wanted: Option<KafkaRelease>) -> Option<(String, &'static str)> {
     let [bounds, property] = bug.shown_by.as_ref()?;
     let mut candidates = wanted.into_iter().chain(lines().into_iter().rev()).chain([bug.since]);
-    let release = candidates.find(|release| bug.affects(*release) && is_modelled(&bug.protocol, *release))?;
+    let release = candidates.find(|release| bug.affects(*release) && is_modelled(bug.protocol, *release))?;
     // A mutant in the name replaces the release's other mutants, which could have shorter counterexamples.
-    let name = Name { protocol: &bug.protocol, variant: &release.to_string(), mutant: bug.mutant.as_deref(), bounds };
+    let name = Name { protocol: bug.protocol, variant: &release.to_string(), mutant: bug.mutant, bounds };
     Some((name.to_string(), property))
 }
 

@@ -29,7 +29,7 @@ pub(crate) fn search(text: &str) -> Vec<Match> {
     let by_text = || {
         let wanted: Vec<_> = text.split_whitespace().map(str::to_lowercase).collect();
         let has_all = |bug: &&'static Bug| {
-            let own = text_of(*bug).to_lowercase();
+            let own = text_of(bug).to_lowercase();
             !wanted.is_empty() && wanted.iter().all(|word| own.contains(word))
         };
         Bug::all().filter(has_all).map(|bug| Match { bug, symptom: None }).collect::<Vec<_>>()

@@ -1,9 +1,8 @@
 //! The catalogue agrees with the recorded runs, and the history with the models.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 use fencepost_registry::{GENERAL, Registry};
 
 use super::{Presence, in_words, is_modelled, lines, search};
@@ -113,7 +112,7 @@ fn a_pasted_line_finds_its_finding() {
         ("kafka-12759", "static-subscription"),
     ] {
         let names: Vec<_> = search(line).iter().map(|found| found.bug.name).collect();
-        assert!(names.iter().any(|name| *name == expected) && names.len() <= 6, "{line}: {names:?}");
+        assert!(names.contains(&expected) && names.len() <= 6, "{line}: {names:?}");
     }
     for line in ["java.lang.OutOfMemoryError: Java heap space", "Connection to node 1 could not be established", " "] {
         assert!(search(line).is_empty(), "{line}");

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::collections::HashMap;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::fair;
 use fencepost_engine::keys::{ANY_NAME, text};
 use fencepost_engine::limits::{Limits, Silent, StopReason};
@@ -12,9 +13,8 @@ use fencepost_engine::script::Script;
 use fencepost_engine::state_space::StateSpace;
 use fencepost_engine::survey::{Request, SearchResult, Strategy};
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_bugs::{Bug};
-use fencepost_registry::{terms};
 use fencepost_registry::names::Name;
+use fencepost_registry::terms;
 use fencepost_registry::{GENERAL, ModelInstance, Registry};
 use serde_json::Value;
 

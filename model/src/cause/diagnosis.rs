@@ -1,8 +1,7 @@
 //! The one function that names a violation's cause. `docs/internals/causes.md` has its decision table.
 
+use fencepost_bugs::Bug;
 use fencepost_engine::path::Indices;
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::ModelInstance;
 use fencepost_registry::config::Question;
 
@@ -98,8 +97,7 @@ impl Diagnoser<'_> {
         if has_flaw || !undoing.undoes_a_change(&case.config) {
             return None;
         }
-        let has_harm =
-            |one: &&Bug| one.protocol == case.config.model() && one.properties.contains(&case.property_id());
+        let has_harm = |one: &&Bug| one.protocol == case.config.model() && one.properties.contains(&case.property_id());
         let findings = Bug::modelled_findings().filter(has_harm).map(Cause::Finding).filter(|known| known.fits(case));
         let stops = |fix: Repair| {
             !fix.changes(key)
@@ -111,8 +109,7 @@ impl Diagnoser<'_> {
 
     /// The repair is the bug's fix, its own key, or today's value of a rule that several fixes have changed.
     fn undone(&self, cause: &Cause, case: &Case) -> Option<Cause> {
-        let (bugs, repair) =
-            (Bug::past().filter(|bug| cause.brings_back(&bug.name, case)), cause.repair()?);
+        let (bugs, repair) = (Bug::past().filter(|bug| cause.brings_back(bug.name, case)), cause.repair()?);
         let stops = |fix: &Repair| *fix == repair || !self.survives(case, [fix]);
         let fixes = bugs.filter_map(|bug| Some((bug, Repair::of(bug).filter(stops)?)));
         let (bug, fix) = fixes.min_by_key(|(bug, fix)| (*fix != repair, bug.violates.is_empty()))?;

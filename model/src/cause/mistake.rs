@@ -15,10 +15,10 @@
 
 use std::sync::Arc;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::timeline::Timeline;
-use fencepost_bugs::{Bug};
 use fencepost_registry::config::Question;
 use fencepost_registry::shipped::Shipped;
 use fencepost_registry::{ModelInstance, Registry};
@@ -253,7 +253,7 @@ impl<'a> Comparison<'a> {
 
 /// What goes wrong in a run with the bug. A withdrawn mutant does not make Kafka's mistake, so it has its own words.
 fn mistake_of(bug: &Bug) -> String {
-    match bug.mutant.as_ref().filter(|_| bug.is_withdrawn()).and_then(|mutant| summary(&bug.protocol, mutant)) {
+    match bug.mutant.as_ref().filter(|_| bug.is_withdrawn()).and_then(|mutant| summary(bug.protocol, mutant)) {
         Some(summary) => format!("{summary} No release has this planted bug."),
         None => format!("{} ({}).", bug.mistake.as_ref().unwrap_or(&bug.title).trim_end_matches('.'), bug.label()),
     }

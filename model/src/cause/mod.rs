@@ -29,24 +29,23 @@ mod tests;
 mod trigger;
 mod words;
 
+use fencepost_bugs::Bug;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 
 pub(crate) use case::{Case, Diagnoser, StorySearch};
 pub(crate) use diagnosis::Diagnosis;
-pub(crate) use limits::{fitting_limits, stored_runs};
 use limits::is_beyond_known_harm;
+pub(crate) use limits::{fitting_limits, stored_runs};
 pub(crate) use mistake::{Fix, Mistake, ViolatingPath};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;
 pub(crate) use words::Length;
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::KafkaRelease;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
@@ -147,7 +146,9 @@ impl Cause {
     /// The cause of a violation that no repair removes.
     pub(crate) fn without_repair(diagnoser: &Diagnoser<'_>, case: &Case) -> Self {
         let remains = |(key, value)| {
-            diagnoser.moved(case, repaired(&case.question, [&Repair::rule(key, value)])).is_some_and(|other| plain_limit(&other).is_some())
+            diagnoser
+                .moved(case, repaired(&case.question, [&Repair::rule(key, value)]))
+                .is_some_and(|other| plain_limit(&other).is_some())
         };
         fitting_limits(case)
             .find(|limit| limit.rule.is_none() && limit.attribution.remains_with.is_none_or(remains))
@@ -166,7 +167,8 @@ impl Cause {
 
     /// True for a Kafka bug that is not about the case's events, even if its fix stops the steps.
     pub(crate) fn is_unrelated(&self, case: &Case) -> bool {
-        let trigger = self.kafka_bug().and_then(|bug| KnownLimits::of(case.config.model())?.scope.unrelated.get(bug.name));
+        let trigger =
+            self.kafka_bug().and_then(|bug| KnownLimits::of(case.config.model())?.scope.unrelated.get(bug.name));
         trigger.is_some_and(|trigger| Trigger(trigger).is_on(&case.events()))
     }
 
@@ -289,8 +291,7 @@ impl Diagnoser<'_> {
         }
         // A fix can soften the later harm of an unknown mistake, which makes that harm no case of its bug.
         if accidental.iter().any(|cause| !cause.is_new())
-            && (is_beyond_known_harm(&case.config, case.property_id())
-                || self.follows_a_new_cause(case, &|_| true))
+            && (is_beyond_known_harm(&case.config, case.property_id()) || self.follows_a_new_cause(case, &|_| true))
         {
             accidental.retain(Cause::is_new);
         }

@@ -1,8 +1,8 @@
 //! Recognises a change that removes a violation only because the protocol no longer makes progress.
 
+use fencepost_bugs::Bug;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::limits::Limits;
-use fencepost_bugs::{Bug};
 use fencepost_registry::release::FIXED;
 
 use super::{Case, Diagnoser, Repair, repaired};

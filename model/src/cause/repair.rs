@@ -2,18 +2,16 @@
 
 use std::fmt;
 
-use fencepost_engine::keys::text;
+use fencepost_bugs::Bug;
 use fencepost_bugs::design::{harm_of, is_part_of};
+use fencepost_engine::keys::text;
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::{FIXED, closest};
 use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
-
+use fencepost_bugs::KafkaRelease;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Repair {
@@ -98,7 +96,8 @@ impl Repair {
 
     /// The findings that this change fixes.
     pub(crate) fn findings(&self, protocol: &str) -> impl Iterator<Item = &'static Bug> {
-        Bug::modelled_findings().filter(move |finding| finding.protocol == protocol && Self::of(finding).as_ref() == Some(self))
+        Bug::modelled_findings()
+            .filter(move |finding| finding.protocol == protocol && Self::of(finding).as_ref() == Some(self))
     }
 
     /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
@@ -178,9 +177,7 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
             Repair::Mutant(mutant) => {
                 let name = Name::of(&question.base);
                 // Without the mutant, the name can select other bounds. Kafka's fix keeps them.
-                match Bug::past()
-                    .find(|bug| bug.protocol == name.protocol && bug.mutant == Some(mutant.as_str()))
-                {
+                match Bug::past().find(|bug| bug.protocol == name.protocol && bug.mutant == Some(mutant.as_str())) {
                     Some(bug) => question.rules.push((bug.key(), FIXED.to_owned())),
                     None => question.base = Name { mutant: None, ..name }.to_string(),
                 }

@@ -1,14 +1,13 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
+use fencepost_bugs::Bug;
 use fencepost_engine::fair;
 use fencepost_engine::simulate::Random;
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 
-use fencepost_bugs::limits::{KnownLimits, Scope};
 use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};
+use fencepost_bugs::limits::{KnownLimits, Scope};
 
 fn all_names_exist(registry: &Registry, protocol: &str) {
     let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
@@ -22,7 +21,8 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let refusal = registry.configure(&super::repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
-    let KnownLimits { scope: Scope { harms, unrelated, except, deleted, .. }, limits, .. } = KnownLimits::of(protocol).expect("a file");
+    let KnownLimits { scope: Scope { harms, unrelated, except, deleted, .. }, limits, .. } =
+        KnownLimits::of(protocol).expect("a file");
     // Only some configurations have an optional property.
     let own = registry.instances().filter(|instance| instance.name().starts_with(&format!("{protocol}/")));
     let fullest = own.chain([&model]).max_by_key(|instance| instance.properties().len()).expect("a configuration");
@@ -77,7 +77,11 @@ fn every_name_exists_and_each_finding_has_its_trigger_and_conditions_on_its_path
 #[test]
 fn a_limit_explains_no_worse_harm_than_its_own() {
     let harms_of = |property| -> Vec<_> {
-        KnownLimits::of("replication").expect("a file").violating(property).map(|limit| limit.attribution.worst_harm).collect()
+        KnownLimits::of("replication")
+            .expect("a file")
+            .violating(property)
+            .map(|limit| limit.attribution.worst_harm)
+            .collect()
     };
     assert!(harms_of("watermark-reaches-end").starts_with(&["stall"]) && harms_of("truncation-ends").contains(&"loss"));
     assert!(harms_of("no-acked-record-lost").iter().all(|harm| *harm == "loss"));

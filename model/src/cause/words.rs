@@ -21,7 +21,7 @@ impl Diagnosis {
         let (short, long) = match (cause, cause.reported_finding()) {
             _ if self.came_later => (format!("a cause {LATER}"), format!("{violated} in the model, in a way {LATER}")),
             (_, Some(finding)) => {
-                let title = cause.limit().map_or(finding.title, |limit| &limit.cause);
+                let title = cause.limit().map_or(finding.title, |limit| limit.cause);
                 (format!("finding {}", finding.name), format!("Known finding {}: {title}", finding.name))
             }
             (Cause::FixedInKafka(bug, _), _) => {

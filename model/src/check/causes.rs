@@ -5,11 +5,11 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
-use fencepost_bugs::limits::KnownLimits;
+use fencepost_bugs::Bug;
 use fencepost_bugs::Status;
+use fencepost_bugs::design::is_part_of;
+use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::limits::StopReason;
-use fencepost_bugs::{Bug};
-use fencepost_bugs::design::{is_part_of};
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::{Registry, UnknownName};
@@ -24,7 +24,11 @@ pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String>
     {
         return vec![limit.cause_name().to_owned()];
     }
-    Bug::among(Bug::of_kafka(), given).iter().filter(|fix| fix.protocol == config.model()).map(|fix| fix.name.to_owned()).collect()
+    Bug::among(Bug::of_kafka(), given)
+        .iter()
+        .filter(|fix| fix.protocol == config.model())
+        .map(|fix| fix.name.to_owned())
+        .collect()
 }
 
 /// Checks a name that a user has written, and returns the causes that it selects. The design need not have them.

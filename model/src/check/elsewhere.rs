@@ -1,7 +1,7 @@
 //! The findings that break a property in a release, although it holds within the bounds of one run.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 
 use super::outcome::Run;
 use crate::bugs::Presence;

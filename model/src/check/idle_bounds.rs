@@ -3,7 +3,7 @@
 use fencepost_engine::events::Fault;
 use fencepost_engine::keys::{is_on, text};
 use fencepost_registry::config::ResolvedConfig;
-use fencepost_registry::{terms};
+use fencepost_registry::terms;
 
 /// A model, some of its keys, and what those need, in the syntax of [`terms`]. A key that enables a fault declares its
 /// needs itself.

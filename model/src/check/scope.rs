@@ -9,8 +9,8 @@ use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::runs::Counted;
 use fencepost_engine::survey::Request;
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_registry::{terms};
 use fencepost_registry::names::Name;
+use fencepost_registry::terms;
 use fencepost_registry::{ModelInstance, Registry};
 use serde::Serialize;
 

@@ -2,10 +2,10 @@
 
 use std::time::Instant;
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::program;
 use fencepost_engine::runs::Shortest;
-use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::{ModelInstance, Registry};
 use serde_json::{Value, json};
 

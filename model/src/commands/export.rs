@@ -7,7 +7,6 @@ use fencepost_registry::{Registry, UnknownName, matches};
 use fencepost_run::ledger::Conclusion;
 
 use super::checkout;
-use fencepost_bugs::{Bug};
 use crate::error::CliError;
 use crate::export::verify::{Prove, verify};
 use crate::export::{self, bugs};
@@ -15,6 +14,7 @@ use crate::render::unmodelled::mentions;
 use crate::request::limits::{LimitArgs, Watchdog, threads};
 use crate::route::bugs_named;
 use crate::terminal::{print, warn};
+use fencepost_bugs::Bug;
 
 /// Arguments of `export`.
 #[derive(Debug, Args)]
@@ -120,7 +120,9 @@ impl<'a> Selected<'a> {
             } else if let Some(text) = mentions(argument, registry) {
                 return Err(CliError::Invalid(text));
             } else if !argument.contains(['/', '*', '?']) && !is_protocol(argument) {
-                return Err(UnknownName::new("bug or trace id", argument, Bug::all().map(|bug| bug.name.to_owned())).into());
+                return Err(
+                    UnknownName::new("bug or trace id", argument, Bug::all().map(|bug| bug.name.to_owned())).into()
+                );
             } else {
                 sorted.globs.push(argument.clone());
             }

@@ -5,18 +5,18 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Status;
 use fencepost_engine::keys::About;
 use fencepost_fixtures::program::{Encoding, decode, printable, read_bytes};
-use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::config::{Question, key_and_value};
-use fencepost_bugs::{Bug};
-use fencepost_registry::{terms};
+use fencepost_registry::terms;
 use fencepost_registry::{GENERAL, Registry, UnknownName};
 use fencepost_run::{Outputs, UNFINISHED, write_interim_report, write_report};
 
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
-use crate::bugs::{Match};
+use crate::bugs::Match;
 use crate::embedded::Model;
 use crate::error::CliError;
 use crate::render::unmodelled::mentions;
@@ -148,7 +148,9 @@ impl Arguments {
                         "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
                     )
                 }
-                None if is_name => UnknownName::new("finding", &text, Bug::all().map(|bug| bug.name.to_owned())).to_string(),
+                None if is_name => {
+                    UnknownName::new("finding", &text, Bug::all().map(|bug| bug.name.to_owned())).to_string()
+                }
                 None => "no known bug has these words or this symptom; try fewer words".to_owned(),
             };
             return Err(CliError::Invalid(message));

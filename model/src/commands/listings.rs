@@ -5,8 +5,8 @@ use std::fmt::Write;
 use std::io::IsTerminal;
 
 use clap::Args;
+use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::{Entry, Registry, UnknownName};
 

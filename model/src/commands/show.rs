@@ -11,7 +11,6 @@ use fencepost_engine::program;
 use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 
-use fencepost_bugs::{Bug};
 use crate::cause::{Diagnoser, Length, Mistake, ViolatingPath};
 use crate::check::length;
 use crate::check::scope::Unviolated;
@@ -35,6 +34,7 @@ use crate::request::{advice, cell};
 use crate::route::{Column, NamedBug, Proposal, Violation, mistake_in, why_untraced};
 use crate::story::{Story, stories_of};
 use crate::terminal::{print, warn};
+use fencepost_bugs::Bug;
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
 const NEEDS_PROPERTY: CliError = CliError::Usage("name the violated property with --violates PROPERTY");
@@ -146,11 +146,11 @@ impl Arguments {
             if index > 0 {
                 print(if self.format == Format::Yaml { "---\n" } else { "\n" })?;
             }
-            code = code.max(match NamedBug::of(*bug) {
+            code = code.max(match NamedBug::of(bug) {
                 Some(bug) if self.is_plain() => self.show_bug(&bug, registry)?,
                 Some(bug) => self.show(&bug.name(), registry)?,
                 None => {
-                    self.describe(&(description(*bug) + "No model has stored steps for it.\n"), without_steps(*bug))?
+                    self.describe(&(description(bug) + "No model has stored steps for it.\n"), without_steps(bug))?
                 }
             });
         }

@@ -1,10 +1,10 @@
 //! The rows of the index: one per bug, with the findings first and by rank. A row's names work in the search and as addresses.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::names::{normalized};
-use fencepost_bugs::history::{release_table};
-use fencepost_registry::Registry;
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
+use fencepost_bugs::names::normalized;
 use fencepost_bugs::{Bug, Status};
+use fencepost_registry::Registry;
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;
@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::catalogue::{Counterexample, Group};
 use super::manual;
-use crate::bugs::{Presence};
+use crate::bugs::Presence;
 use crate::route::{self, Design, NamedBug, Proposal, bugs_named, designs};
 
 /// The ranks of a row's names. A name that several rows share means the one with the lowest rank, as it does in the
@@ -95,10 +95,7 @@ pub(super) fn releases() -> Vec<KafkaRelease> {
 /// The releases under which the filter lists a finding.
 fn releases_of(finding: &Bug, all: &[KafkaRelease]) -> Vec<String> {
     let is_absent = |release| matches!(Presence::recorded(finding, release), Presence::Absent(..));
-    all.iter()
-        .filter(|release| finding.affects(**release) && !is_absent(**release))
-        .map(ToString::to_string)
-        .collect()
+    all.iter().filter(|release| finding.affects(**release) && !is_absent(**release)).map(ToString::to_string).collect()
 }
 
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
@@ -109,9 +106,9 @@ fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<Strin
     let name = Name::of(entry.configuration.split(':').next().unwrap_or_default());
     let variants = Shipped::named(entry.instance.model()).map_or_default(|shipped| (shipped.variants)());
     let is_in = |release: KafkaRelease| match name.mutant {
-        Some(mutant) => release.bugs().any(|bug| {
-            bug.protocol == entry.instance.model() && bug.mutant.as_deref() == Some(mutant) && !bug.is_withdrawn()
-        }),
+        Some(mutant) => release
+            .bugs()
+            .any(|bug| bug.protocol == entry.instance.model() && bug.mutant == Some(mutant) && !bug.is_withdrawn()),
         None => variants.iter().any(|variant| variant.name == name.variant && release.is_in(variant.kafka)),
     };
     all.iter().filter(|release| is_in(**release)).map(ToString::to_string).collect()
@@ -175,9 +172,9 @@ pub(super) fn bugs<'a>(
     all.extend(Bug::past().filter(has_no_model).map(|bug| IndexRow {
         impact: Some(bug.impact.trim_end_matches('.')),
         words: bug.names.join(" "),
-        link: format!("index.html#search={}", normalized(&bug.name)),
+        link: format!("index.html#search={}", normalized(bug.name)),
         releases: releases.iter().filter(|release| bug.affects(**release)).map(ToString::to_string).collect(),
-        ..IndexRow::new(Group::History, &bug.name, &bug.title, &bug.protocol)
+        ..IndexRow::new(Group::History, bug.name, bug.title, bug.protocol)
     }));
     for bug in &mut all {
         if let Some(first) = bug.counterexamples.first() {

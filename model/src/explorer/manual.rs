@@ -1,6 +1,6 @@
 //! The findings' pages of the manual as HTML, so that a counterexample can link to its finding without a network.
 
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 /// The name and the text of each file in `docs/findings`.

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::program;
 use fencepost_engine::timeline;
-use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::OWN_MODEL;
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 use minijinja::syntax::SyntaxConfig;

@@ -35,7 +35,6 @@ use super::pages::{Mode, Pages};
 use super::proxy::View;
 use super::search::{LimitFlags, Search};
 use super::{index, manual};
-use fencepost_bugs::{Bug};
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{NamedBug, Violation, bugs_named};
 
@@ -222,7 +221,7 @@ impl Site<'_> {
     fn redirect(&self, route: &str, in_explorer: Option<&str>) -> Reply {
         let name = route.trim_end_matches('/').trim_end_matches(".html").trim_end_matches(".HTML");
         let Some(link) = self.link_named(name) else {
-            let why = bugs_named(name, self.registry).first().map(|bug| without_steps(*bug));
+            let why = bugs_named(name, self.registry).first().map(|bug| without_steps(bug));
             let why = why.or_else(|| mentions(name, self.registry));
             let nearest = UnknownName::new("page", name, self.entries.iter().map(|entry| entry.slug.clone())).nearest;
             let page = self.pages.missing(name, why, nearest, self.root.as_deref().map(View::heading));

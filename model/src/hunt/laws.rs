@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::simulate::Random;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 
 use super::baseline::Effect;
 use super::{Entry, Hunt, HuntResult, Label, Options};
@@ -13,7 +13,8 @@ use crate::embedded::MODELS;
 
 /// A design with a random fix of a finding, and the same design without it. Another random fix is in both.
 fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
-    let rules: Vec<_> = Bug::modelled_findings().filter(|one| one.protocol == model).filter_map(|one| one.rule).collect();
+    let rules: Vec<_> =
+        Bug::modelled_findings().filter(|one| one.protocol == model).filter_map(|one| one.rule).collect();
     let [shared, own] = [(); 2].map(|()| *random.pick(&rules));
     let design = |rules: &[(&str, &str)]| Question {
         base: format!("{model}/kafka-4.4/general"),

@@ -49,7 +49,6 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
-use fencepost_bugs::Bug;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;

@@ -4,11 +4,10 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
+use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
 use fencepost_engine::path::Indices;
 use fencepost_engine::script::Script;
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
@@ -308,7 +307,7 @@ impl Hunt<'_> {
         let mutant = Name::of(&self.question.base).mutant;
         let has_changed = |rule: &str| self.design.changed_rules.iter().any(|(key, _)| key == rule);
         let is_undone = |bug: &Bug| {
-            mutant.is_some() && bug.mutant.as_deref() == mutant
+            mutant.is_some() && bug.mutant == mutant
                 || has_changed(&bug.key())
                 || bug.fixed_rules().any(|(key, _)| has_changed(key))
         };

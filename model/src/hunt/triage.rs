@@ -7,13 +7,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
+use fencepost_bugs::Bug;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::events::Observed;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::{effort, fair};
 use fencepost_registry::UnknownName;
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 
 use super::Hunt;
@@ -118,7 +118,8 @@ impl Entry {
     /// If a more telling violation of the cause may exist, returns the index of its property.
     pub(super) fn worse_property(&self) -> Option<usize> {
         let config = &self.case.config;
-        let worst = self.cause().finding().or_else(|| Bug::modelled_findings().find(|one| one.protocol == config.model()))?;
+        let worst =
+            self.cause().finding().or_else(|| Bug::modelled_findings().find(|one| one.protocol == config.model()))?;
         let property = config.instance.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause().repair().is_some()).then_some(property)
@@ -233,11 +234,13 @@ impl Found {
         let mutant = Name::of(config.instance.name().split(':').next().unwrap_or_default()).mutant;
         let Observed { faults, .. } = config.instance.observed().unwrap_or_default();
         let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
-        let mut limits = Bug::limits_of(config.model()).iter().filter(|limit| Repair::of(limit).as_ref() == Some(repair));
+        let mut limits =
+            Bug::limits_of(config.model()).iter().filter(|limit| Repair::of(limit).as_ref() == Some(repair));
         missing.any(|finding| trigger_of(finding).is_possible_without(&ruled_out))
             || mutant.is_some_and(|mutant| self.entry(mutant).is_none()) && is_new()
-            || limits
-                .any(|limit| self.entry(&limit.cause_name()).is_none() && trigger_of(limit).is_possible_without(&ruled_out))
+            || limits.any(|limit| {
+                self.entry(limit.cause_name()).is_none() && trigger_of(limit).is_possible_without(&ruled_out)
+            })
     }
 
     /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.

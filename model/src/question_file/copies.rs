@@ -4,9 +4,9 @@
 
 use std::sync::LazyLock;
 
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::design::PRESENT;
 use fencepost_engine::keys::text;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::design::{PRESENT};
 use fencepost_fixtures::yaml;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::names::Name;

@@ -8,12 +8,11 @@ mod starter;
 use std::fmt;
 
 use fencepost_bugs::Bug;
+use fencepost_bugs::names::is_id;
 use fencepost_engine::keys::{About, text};
 use fencepost_engine::program;
 use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::program::printable;
-use fencepost_bugs::names::{is_id};
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_registry::{GENERAL, Registry};
 use serde::de::{Error, MapAccess, Visitor};
@@ -279,8 +278,7 @@ pub(crate) fn property_advice(protocol: &str) -> String {
 /// True if a release has an old bug again when a user gives this value. A printed default must not have that effect, so a
 /// printed file keeps the user's own value in its configuration's name.
 fn brings_a_bug_back(key: &str, value: &str) -> bool {
-    value == "false"
-        && Bug::past().any(|bug| bug.returns_without.is_some_and(|[own, _]| own == key))
+    value == "false" && Bug::past().any(|bug| bug.returns_without.is_some_and(|[own, _]| own == key))
 }
 
 /// Splits a list such as `lost-ack, KIP 279 and KIP-320`.

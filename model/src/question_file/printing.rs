@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::design::{PRESENT, is_part_of};
 use fencepost_engine::keys::{About, text};
 use fencepost_engine::protocol::Walks;
-use fencepost_bugs::design::{PRESENT, is_part_of};
 use fencepost_fixtures::yaml;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};

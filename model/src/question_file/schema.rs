@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::design::STATES;
+use fencepost_bugs::names::is_id;
 use fencepost_engine::keys::About;
-use fencepost_bugs::names::{is_id};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::design::{STATES};
 use fencepost_registry::config::{MAX_WALK_STEPS, Question, QuestionError};
 use fencepost_registry::names::Name;
 use fencepost_registry::{Entry, ModelInstance, Registry};

@@ -2,23 +2,23 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::keys::{is_on, text};
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::survey::{Request, SearchResult, Strategy};
-use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 use serde_json::Value;
 
 use super::presence::shown;
-use crate::bugs::claims::{claims_of};
+use crate::bugs::claims::claims_of;
 use crate::bugs::claims::{Searched, key};
-use fencepost_bugs::{Bug, Status};
 use crate::bugs::{counterexample, is_modelled, lines};
 use crate::cause::{Case, Diagnoser, repaired};
 use crate::embedded::Model;
 use crate::question_file::CHANGES;
 use crate::settings::Effect;
+use fencepost_bugs::{Bug, Status};
 
 const STATES: u64 = 3_000_000;
 
@@ -61,7 +61,7 @@ impl Checker<'_> {
     pub(super) fn case(&self, bug: &'static Bug, release: KafkaRelease) -> Option<Case> {
         match bug.status {
             Status::Finding => shown(bug, release, self.diagnoser.registry),
-            Status::Past if bug.affects(release) && is_modelled(&bug.protocol, release) => {
+            Status::Past if bug.affects(release) && is_modelled(bug.protocol, release) => {
                 let (name, property) = counterexample(bug, Some(release))?;
                 let index = self.diagnoser.registry.resolve(&name).ok()?.find_property(property).ok()?;
                 self.diagnoser.searched(Question::parse(&name).ok()?, index, &self.diagnoser.limits)
@@ -93,8 +93,7 @@ impl Checker<'_> {
     pub(super) fn confirms(&mut self, bug: &'static Bug, case: &Case, condition: &str, effect: Effect) -> bool {
         let is_own = |diagnoser: &Diagnoser<'_>, other: &Case| {
             let found = diagnoser.diagnose(other).cause;
-            let name =
-                found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.name));
+            let name = found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.name));
             (name.is_none_or(|name| name == bug.name), found.repair())
         };
         let Some(mut question) = question_with(case, condition) else { return false };

@@ -9,7 +9,6 @@ use fencepost_registry::config::Question;
 
 use crate::cause::fitting_limits;
 use crate::cause::{Case, Diagnoser};
-use fencepost_bugs::{Bug};
 use crate::embedded::Record;
 
 const STATES: u64 = 1_000_000;

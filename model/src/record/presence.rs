@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Status;
+use fencepost_bugs::history::release_table;
 use fencepost_engine::limits::Limits;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::Release;
 
-use crate::cause::{fitting_limits, stored_runs};
 use crate::bugs::{is_modelled, lines};
 use crate::cause::{Case, Diagnoser, Repair};
+use crate::cause::{fitting_limits, stored_runs};
 use crate::embedded::Record;
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.

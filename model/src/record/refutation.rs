@@ -10,13 +10,13 @@ use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
 
 use super::claims::{bounds, checker};
-use fencepost_bugs::{Bug, Status};
 use crate::bugs::claims::{checked_on, claims_of};
-use crate::bugs::{lines};
+use crate::bugs::lines;
 use crate::cause::{Case, Repair, trigger_of};
 use crate::hunt::{Entry, Hunt, Label, Options, keys_that_are_off};
 use crate::question_file::CHANGES;
 use crate::settings::Effect;
+use fencepost_bugs::{Bug, Status};
 
 const EFFORT: u64 = 4;
 /// A read from a deposed leader. The fixes of the bugs that skip records also remove it, but the claims are about
@@ -67,7 +67,7 @@ fn shows(entry: &Entry, bug: &'static Bug) -> bool {
     };
     // One rule can fix several bugs. Their events tell them apart.
     let is_fixed_by_it = fix.is_some() && entry.cause().repair() == fix && (entry.cause().is_new() || has_trigger);
-    named == Some(&bug.name) || is_fixed_by_it
+    named == Some(bug.name) || is_fixed_by_it
 }
 
 /// Returns the number of claims that a model can express, and the refuted ones with their configurations.
@@ -91,8 +91,9 @@ fn refuted(claims: impl Iterator<Item = (&'static Bug, &'static str)>, seed: u64
 #[ignore = "runs in the regression run"]
 fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
     let printed = Bug::all().flat_map(|bug| {
-        let is_printed =
-            move |&(condition, effect): &_| effect == Effect::RulesOut && !checked_on(bug, condition, effect).is_empty();
+        let is_printed = move |&(condition, effect): &_| {
+            effect == Effect::RulesOut && !checked_on(bug, condition, effect).is_empty()
+        };
         claims_of(bug).into_iter().filter(is_printed).map(move |(condition, _)| (bug, condition))
     });
     let seed = std::env::var("SEED").map_or(0, |seed| seed.parse().expect("SEED is a number"));

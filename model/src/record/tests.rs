@@ -1,11 +1,11 @@
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_registry::Registry;
-use fencepost_bugs::{Bug};
 
 use super::claims::checker;
 use super::presence::shown;
-use crate::bugs::claims::{checked_on, claims_of, unused_feature};
 use crate::bugs::claims::key;
+use crate::bugs::claims::{checked_on, claims_of, unused_feature};
 use crate::bugs::presence::model_shows;
 use crate::embedded::{MODELS, Record, records};
 use crate::settings::Effect;
@@ -73,7 +73,12 @@ fn each_known_limit_has_a_stored_path() {
     let mut missing = Vec::new();
     for model in MODELS {
         let stored: Vec<_> = records(model).into_iter().map(|record| record.about).collect();
-        missing.extend(Bug::limits_of(model.name()).iter().map(Bug::cause_name).filter(|name| !stored.iter().any(|about| about == name)));
+        missing.extend(
+            Bug::limits_of(model.name())
+                .iter()
+                .map(Bug::cause_name)
+                .filter(|name| !stored.iter().any(|about| about == name)),
+        );
     }
     assert_eq!(missing, [""; 0]);
 }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_engine::program;
+use fencepost_bugs::history::release_table;
 use fencepost_bugs::{Bug, Status};
-use fencepost_bugs::history::{release_table};
+use fencepost_engine::program;
 
 use super::unmodelled::instead;
 use crate::bugs::claims::{checked_on, claims_of, cluster_confirms, unused_feature};
@@ -26,9 +26,7 @@ pub(crate) fn description(bug: &'static Bug) -> String {
     let (mut facts, commands) = match bug.status {
         Status::Finding => of_finding(bug),
         Status::Past => of_fixed(bug),
-        Status::Limit => {
-            (of_limit(bug), vec![format!("{} show {}", program(), bug.name)])
-        }
+        Status::Limit => (of_limit(bug), vec![format!("{} show {}", program(), bug.name)]),
     };
     for (effect, heading, joint) in CLAIMS {
         let claims = claims_of(bug).into_iter().filter(|(_, own)| *own == effect);
@@ -109,17 +107,16 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
         [only] => only.to_string(),
         _ => bug.fixes_after(bug.since),
     };
-    facts.push(format!("Since {}. Fixed in {fixed}. {}", bug.since, bug.advice.as_deref().unwrap_or_default()));
+    facts.push(format!("Since {}. Fixed in {fixed}. {}", bug.since, bug.advice.unwrap_or_default()));
     facts.extend(bug.uncovered.map(str::to_owned));
     facts.push(run_or_read(bug));
     facts.extend(bug.return_conditions().map(|condition| format!("It returns if {condition}.")));
     facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
     facts.extend(bug.mistake.iter().map(|mistake| format!("Cause: {mistake}")));
-    let is_sibling =
-        |other: &&Bug| other.name != bug.name && other.names.iter().any(|name| *name == bug.name || bug.names.contains(name));
-    facts.extend(
-        Bug::past().filter(is_sibling).map(|other| format!("See also {}: {}.", other.name, other.title)),
-    );
+    let is_sibling = |other: &&Bug| {
+        other.name != bug.name && other.names.iter().any(|name| *name == bug.name || bug.names.contains(name))
+    };
+    facts.extend(Bug::past().filter(is_sibling).map(|other| format!("See also {}: {}.", other.name, other.title)));
     if NamedBug::of(bug).is_none() {
         facts.push(format!("No model has a counterexample for it. {}", instead(bug)));
         return (facts, Vec::new());
@@ -153,8 +150,7 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
 
 /// Its Jira issue and its fixed releases, if it has either.
 pub(crate) fn at_kafka(finding: &Bug) -> Option<String> {
-    let fixed =
-        (!finding.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", finding.fixed_releases()));
+    let fixed = (!finding.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", finding.fixed_releases()));
     let reported = finding.jira.map(|id| format!("It is reported as {id}."));
     reported.into_iter().chain(fixed).reduce(|first, second| format!("{first} {second}"))
 }

@@ -2,15 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::design::PRESENT;
 use fencepost_engine::path::{Indices, PathError};
 use fencepost_engine::protocol::{Aim, Goal};
 use fencepost_fixtures::Document;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin};
-use fencepost_bugs::design::{PRESENT};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::{ModelInstance, Registry, RenderError, UnknownName};
 
 use crate::route::{NamedBug, Violation};

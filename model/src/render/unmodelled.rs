@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use fencepost_engine::program;
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
 use fencepost_bugs::names::{cites, is_id, normalized, traces_citing};
-use fencepost_bugs::history::{release_table};
-use fencepost_registry::Registry;
 use fencepost_bugs::{Bug, Status};
+use fencepost_engine::program;
+use fencepost_registry::Registry;
 use fencepost_registry::names::Name;
 
 use crate::render::text::{paragraph, wrapped};
@@ -21,9 +21,7 @@ pub(crate) fn without_steps(bug: &'static Bug) -> String {
 /// What shows the bug, although no model does.
 pub(crate) fn instead(bug: &'static Bug) -> String {
     match bug.status {
-        Status::Finding => {
-            paragraph(&format!("`conformance/drivers/kafka/finding {}` shows it on Kafka.", bug.name))
-        }
+        Status::Finding => paragraph(&format!("`conformance/drivers/kafka/finding {}` shows it on Kafka.", bug.name)),
         Status::Past => {
             let planted = bug.mutant.iter().map(|mutant| {
                 let what = if bug.is_withdrawn() { "a planted bug that resembles it" } else { "it" };
@@ -34,7 +32,7 @@ pub(crate) fn instead(bug: &'static Bug) -> String {
             });
             let reference =
                 bug.in_reference.iter().map(|name| paragraph(&format!("The reference has it as the mutant {name}.")));
-            planted.chain(reference).chain(traces(&bug.name)).collect()
+            planted.chain(reference).chain(traces(bug.name)).collect()
         }
         Status::Limit => String::new(),
     }

@@ -4,11 +4,10 @@ use std::path::Path;
 
 use clap::error::{ContextKind, ErrorKind};
 use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::harness::LATEST_STARTER;
 use fencepost_engine::program;
 use fencepost_fixtures::corpus;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
 use fencepost_fixtures::yaml;
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry, UnknownName, variant_of_release};

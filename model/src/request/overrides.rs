@@ -4,10 +4,10 @@ use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
+use fencepost_bugs::Bug;
+use fencepost_bugs::design::harm_of;
 use fencepost_engine::keys::text;
 use fencepost_engine::protocol::Walks;
-use fencepost_bugs::{Bug};
-use fencepost_bugs::design::{harm_of};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
 

@@ -8,7 +8,6 @@ use indexmap::IndexSet;
 
 use super::overrides::{Overrides, refuse_unsafe_fixes};
 use super::selection::{mention_others, modelled};
-use fencepost_bugs::{Bug};
 use crate::check::CheckError;
 use crate::check::own::OwnCheck;
 use crate::check::plan::Plan;

@@ -4,16 +4,15 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
 use fencepost_engine::protocol::Tier;
 use fencepost_engine::runs::{Counted, Order, Shortest};
 use fencepost_engine::survey::{Request, SearchResult};
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_bugs::{Bug};
 use fencepost_registry::{ModelInstance, Registry, UnknownName};
 
 use super::limits::{LimitArgs, Watchdog};

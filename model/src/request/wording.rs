@@ -1,8 +1,8 @@
 //! A question's design in the words that the user wrote.
 
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::design::FIXED;
 use fencepost_engine::keys::text;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::design::{FIXED};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;

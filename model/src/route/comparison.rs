@@ -1,9 +1,9 @@
 //! The designs that the name of a KIP or a bug compares. Each column derives from its table's first, so all have equal bounds.
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Status;
+use fencepost_bugs::names::normalized;
 use fencepost_engine::keys::text;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::names::{normalized};
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
@@ -11,7 +11,6 @@ use fencepost_registry::{GENERAL, Registry};
 use super::designs::{Kip, Wording};
 use super::nouns::meant_keys;
 use super::{NamedBug, Proposal, designs, in_release, kafka_bugs_named, release_of, with_meant_keys};
-use fencepost_bugs::{Bug};
 use crate::cause::repaired;
 
 /// A column of the table of a KIP or a bug.
@@ -206,9 +205,7 @@ impl Asked<'_> {
         let unchanged = registry.configure(&question)?;
         changes.bounds.retain(|bound| {
             let own = fit(unchanged.protocol, bound);
-            !kafka_bugs_named(name)
-                .iter()
-                .any(|bug| bug.status == Status::Past && fit(bug.protocol, bound) > own)
+            !kafka_bugs_named(name).iter().any(|bug| bug.status == Status::Past && fit(bug.protocol, bound) > own)
         });
         question.bounds.extend_from_slice(&changes.bounds);
         question.walks = changes.walks.or(question.walks);

@@ -7,8 +7,8 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 
 use super::Proposal;
-use fencepost_bugs::{Bug, Status};
 use crate::bugs::{Setup, in_words, lines};
+use fencepost_bugs::{Bug, Status};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -16,10 +16,10 @@ mod nouns;
 mod proposal;
 mod traced;
 
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::keys::text;
 use fencepost_engine::timeline::Timeline;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;

@@ -5,17 +5,16 @@
 
 use std::sync::Arc;
 
+use fencepost_bugs::{Bug, Status};
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
-use fencepost_bugs::{Bug, Status};
-use fencepost_bugs::history::{release_table};
 use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, Registry, variant_of_release};
 
-use crate::cause::stored_runs;
 use super::designs;
-use crate::bugs::{counterexample};
+use crate::bugs::counterexample;
+use crate::cause::stored_runs;
 use crate::cause::{Cause, Diagnosis, Repair};
 
 /// A bug that a model shows. Building it runs no search.

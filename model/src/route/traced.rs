@@ -3,9 +3,8 @@
 //! The design of a bug in Kafka's history has only that bug. Its trace has the same steps in a whole release, so that this
 //! release passes it.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_registry::Registry;
 use fencepost_registry::release::Release;
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 
 use super::manifests::{Reader, is_among};
 use super::syntax::{Origin, Owner, Pair, Section, key_of_variable};

@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 

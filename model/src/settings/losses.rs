@@ -2,7 +2,7 @@
 //!
 //! Each loss depends on one setting, so making a setting less safe can only add to the list.
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 use serde::Serialize;
 
 use super::minimum::{ELR, MINIMUM, WITHOUT_ELR};

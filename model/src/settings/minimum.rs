@@ -6,7 +6,7 @@
 //!
 //! In a piece of advice, backticks enclose a command.
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 
 use super::syntax::Listing;
 use super::{Effect, Entity, Role, Setting, Settings};

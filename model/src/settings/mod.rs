@@ -30,7 +30,7 @@ mod table;
 mod tree;
 mod versions;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 use indexmap::IndexMap;
 
 pub(crate) use self::condition::{ASSUMPTION, Check, Effect, exception};

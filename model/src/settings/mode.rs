@@ -3,8 +3,8 @@
 //! A broker's setting proves `ZooKeeper` mode. The same words in a script, a pod or a command line are only a sign,
 //! which counts unless some node has the roles of `KRaft`.
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_fixtures::program::lines;
-use fencepost_bugs::{KafkaRelease};
 
 /// The condition of the history for a fix that needs `KRaft`.
 pub(super) const USES_ZOOKEEPER: &str = "the cluster uses ZooKeeper";

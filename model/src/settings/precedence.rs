@@ -13,7 +13,7 @@
 //!
 //! A node without a file is taken to have a file like the others.
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 
 use super::syntax::{Listing, Origin};
 use super::table::{Reader, Scope, Setting};

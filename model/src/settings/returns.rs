@@ -1,7 +1,7 @@
 //! Decides whether the user's settings switch off the fix of a bug in Kafka's history.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 
 use super::mode::USES_ZOOKEEPER;
 use super::{Effect, Settings};

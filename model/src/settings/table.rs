@@ -1,6 +1,6 @@
 //! The Kafka settings that findings depend on: their names, types and defaults.
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 
 /// Where a setting is made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

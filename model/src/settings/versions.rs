@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
 
 use crate::demos::runs;
 

@@ -1,8 +1,8 @@
 //! What a story's result does not cover: the delays that `timing: any` leaves out, and the features that its release lacks.
 
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::Feature;
 use fencepost_engine::keys::text;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{Feature};
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::Release;

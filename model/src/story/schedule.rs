@@ -86,7 +86,9 @@ impl Story {
         let plot = Plot {
             lines: (0..self.steps.len()).map(line).collect(),
             turn: &|index, step| schedule.turn(index, step),
-            is_before: &|name| oldest.is_some_and(|oldest| oldest < KafkaRelease::named(name).expect("a known release")),
+            is_before: &|name| {
+                oldest.is_some_and(|oldest| oldest < KafkaRelease::named(name).expect("a known release"))
+            },
             baseline: baseline.map(ModelInstance::protocol),
         };
         let played = instance.play(&plot, limits);

@@ -1,7 +1,7 @@
 //! The stories that the KIPs tell. Each has a second file with the fix, whose name ends in `-fixed`, and some have a third
 //! with a rejected design.
 
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 
 macro_rules! stories {
     ($($name:literal $(and $rejected:literal)? for $bug:literal),* $(,)?) => {

@@ -4,8 +4,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
-use fencepost_bugs::history::{release_table};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 
 use crate::answers::with_files;
 use crate::program::Folder;

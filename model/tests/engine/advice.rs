@@ -1,8 +1,8 @@
 //! A wrong word or file leads to the right one, and advice leads to no known loss.
 
 use fencepost_bugs::Bug;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
 
 use crate::answers::{with_files, words};
 use crate::program::Folder;
@@ -75,7 +75,7 @@ fn an_upgrade_report_lists_a_bug_under_a_feature_that_the_old_release_lacks() {
             |id: &&str| KafkaRelease::named(old).expect("a release").missing_features().any(|one| one.id == *id);
         for bug in Bug::past().filter(|bug| bug.features.iter().any(lacks)) {
             assert!(!shared.split(", ").any(|name| name == bug.name), "{old} to {new}: {groups}");
-            listed += usize::from(groups.contains(&bug.name));
+            listed += usize::from(groups.contains(bug.name));
         }
     }
     assert!(listed > 5);
@@ -94,7 +94,7 @@ fn a_bug_lists_the_features_that_it_speaks_of_and_is_not_older_than_they_are() {
         for (words, id) in
             [("ELR", "KIP-966"), ("transaction protocol 2", "KIP-890"), ("between log directories", "KIP-113")]
         {
-            assert!(!bug.title.contains(words) || bug.features.iter().any(|own| *own == id), "{}", bug.name);
+            assert!(!bug.title.contains(words) || bug.features.contains(&id), "{}", bug.name);
         }
     }
 }

@@ -2,9 +2,8 @@
 
 use std::fs;
 
-use fencepost_bugs::names::{normalized};
-use fencepost_bugs::history::{release_table};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
+use fencepost_bugs::names::normalized;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -119,8 +118,7 @@ fn a_fix_whose_patch_is_withdrawn_comes_with_a_warning() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn every_bug_exports_its_two_traces_or_says_why_not() {
-    let names =
-        Bug::past().map(|bug| bug.name).chain(Bug::findings().map(|finding| finding.name));
+    let names = Bug::past().map(|bug| bug.name).chain(Bug::findings().map(|finding| finding.name));
     for name in names.map(normalized) {
         let (folder, export) = (Folder::new(), format!("export {name} --directory t"));
         let (code, text) = folder.run(&export);

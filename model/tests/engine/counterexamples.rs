@@ -3,11 +3,11 @@
 use std::fs;
 use std::process::Command;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::protocol::Catalogue;
 use fencepost_engine::simulate::random_path;
 use fencepost_model::render::show;
 use fencepost_registry::Registry;
-use fencepost_bugs::{Bug};
 use {
     fencepost_compaction as compaction, fencepost_consumer as consumer, fencepost_fencing as fencing,
     fencepost_replication as replication,

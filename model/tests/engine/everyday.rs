@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_bugs::Bug;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
 use fencepost_registry::release::Release;
 use serde_json::{Value, json};
 

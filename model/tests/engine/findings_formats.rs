@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 
 use crate::answers::words;
 use crate::findings::{entries, statuses};

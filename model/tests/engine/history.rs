@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use fencepost_bugs::Bug;
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::history::release_table;
 use serde_json::Value;
 
 use crate::findings::{folder, statuses};
@@ -23,8 +23,7 @@ fn names(list: &Value) -> impl Iterator<Item = &str> {
 #[test]
 fn a_report_has_exactly_the_bugs_of_its_release() {
     let folder = Folder::new();
-    let releases: BTreeSet<_> =
-        Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).collect();
+    let releases: BTreeSet<_> = Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).collect();
     for release in releases {
         let command = format!("findings --release {release} --set eligible.leader.replicas.version=1 --json r.json");
         let (text, report) = (expect(&folder, &command, 0, &[]), &folder.report()["releases"][0]);

@@ -2,11 +2,10 @@
 
 use std::fs;
 
-use fencepost_engine::simulate::Random;
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::design::{Design, Family};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
+use fencepost_engine::simulate::Random;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 use fencepost_registry::shipped::Shipped;
@@ -17,9 +16,9 @@ use crate::questions::{expect, read};
 /// Calls `test` for each model that has fixes, with the names of its variants and of the releases at which a bug starts or ends.
 fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Bug])) {
     for model in Shipped::all() {
-        let family = Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: Bug::of_kafka() };
-        let releases =
-            Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).map(ToString::to_string);
+        let family =
+            Family { models: &[model.name], variants: (model.variants)(), fixed: model.fixed, fixes: Bug::of_kafka() };
+        let releases = Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).map(ToString::to_string);
         let mut names: Vec<_> = releases.chain(family.variants.iter().map(|variant| variant.name.to_owned())).collect();
         names.sort();
         names.dedup();

@@ -6,9 +6,8 @@ use std::io::{BufRead, BufReader};
 use std::panic::catch_unwind;
 use std::process::Stdio;
 
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::Bug;
 use fencepost_registry::Registry;
-use fencepost_bugs::{Bug};
 
 use crate::answers::words;
 use crate::program::Folder;
@@ -169,7 +168,8 @@ fn a_column_of_any_bugs_table_can_be_opened() {
 #[test]
 fn a_path_of_the_users_fails_in_its_length_only_if_it_is_a_shortest_one() {
     let folder = Folder::new();
-    let finding = Bug::modelled_findings().find(|finding| finding.name == "epoch-of-an-emptied-marker").expect("a finding");
+    let finding =
+        Bug::modelled_findings().find(|finding| finding.name == "epoch-of-an-emptied-marker").expect("a finding");
     let show = |path: &str| format!("show {} --path {path}", finding.configuration);
     expect(&folder, &show(finding.path), 0, &["fails in 10 steps"]);
     assert!(!expect(&folder, &show(finding.story().1), 0, &["in this run of 11 steps"]).contains("fails in"));

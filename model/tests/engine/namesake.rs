@@ -4,12 +4,12 @@ use std::borrow::Cow;
 use std::fmt;
 
 use clap::Parser;
+use fencepost_bugs::Bug;
 use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Protocol, Tier};
 use fencepost_model::engine::world::WorldState;
 use fencepost_model::registry::Registry;
 use fencepost_model::testing::{Program, run};
 use fencepost_registry::config::Question;
-use fencepost_bugs::{Bug};
 use stateright::actor::{Actor, Id, Out};
 
 use crate::program::Folder;

@@ -1,8 +1,7 @@
 //! The name of a Kafka release selects what that release does.
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::{Bug};
-use fencepost_bugs::history::{release_table};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -288,7 +287,7 @@ fn the_manual_counts_the_bugs_that_kafka_ran_and_names_the_withdrawn_ones() {
     let page = words(include_str!("../../../docs/reference/releases.md"));
     let runs: serde_json::Value = serde_json::from_str(include_str!("../../data/results/releases.json")).expect("JSON");
     let all = Bug::past().len();
-    let ran = Bug::past().filter(|bug| bug.demo.is_some() || runs.get(&bug.name).is_some()).count();
+    let ran = Bug::past().filter(|bug| bug.demo.is_some() || runs.get(bug.name).is_some()).count();
     assert!(page.contains(&format!("{all} bugs, {ran} have")) && page.contains(&format!("The other {} ", all - ran)));
-    assert!(withdrawn().iter().all(|bug| page.contains(&bug.name)));
+    assert!(withdrawn().iter().all(|bug| page.contains(bug.name)));
 }

@@ -2,7 +2,6 @@
 
 use fencepost_bugs::Bug;
 use fencepost_bugs::names::cites;
-use fencepost_bugs::history::{release_table};
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

@@ -8,7 +8,6 @@ use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, Progress, StopReason};
 use fencepost_engine::simulate::Random;
-use fencepost_bugs::history::{release_table};
 use fencepost_model::testing::check::Options;
 use fencepost_model::testing::check::Watcher;
 use fencepost_model::testing::check::{Item, execute};

@@ -1,7 +1,7 @@
 //! The rules that do harm, and planted bugs. The comparison must find each of them.
 
+use fencepost_bugs::Bug;
 use fencepost_engine::comparison::compare;
-use fencepost_bugs::{Bug};
 
 use crate::rules::{patch_rule, rules_of};
 use crate::{compared, graph};

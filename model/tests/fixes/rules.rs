@@ -1,8 +1,8 @@
 //! The fixes that have a rule.
 
+use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
 use fencepost_registry::config::Question;
-use fencepost_bugs::Bug;
 
 use crate::{MODELS, REGISTRY};
 

@@ -1,8 +1,8 @@
 //! Tests that the findings agree with the model and with `model/matrix`.
 
+use fencepost_bugs::Bug;
 use fencepost_engine::path::Indices;
 use fencepost_registry::Registry;
-use fencepost_bugs::{Bug};
 
 #[test]
 fn each_stored_path_is_a_shortest_counterexample() {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, TraceId};
 
 use super::plan::{Plan, history_test};

@@ -20,8 +20,8 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use fencepost_bugs::design::Design;
 use fencepost_fixtures::Protocol;
-use fencepost_bugs::design::{Design};
 use fencepost_fixtures::yaml::YamlError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -26,6 +26,7 @@ pub struct GoalList {
 }
 
 impl GoalList {
+    #[must_use]
     pub fn new(protocol: &'static str, title_file: &'static str) -> Self {
         Self { protocol, titles: titles(title_file).collect(), goals: Vec::new() }
     }

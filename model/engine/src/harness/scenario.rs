@@ -50,6 +50,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
     }
 
     /// Adds the least bounds, to which `hunt` adds work and faults.
+    #[must_use]
     pub fn with_general(mut self, bounds: B) -> Self {
         let fixed = self.fixed;
         self.add(Tier::Full, GENERAL, bounds).about("no work and no fault; `hunt` starts here").under(&[fixed]);
@@ -57,6 +58,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
     }
 
     /// Adds bounds with work and faults in which `kafka`, the variant of the latest release, violates nothing.
+    #[must_use]
     pub fn with_starters(mut self, kafka: &'static str, [first, latest]: [B; 2]) -> Self {
         self.add(Tier::Full, STARTER, first).about("work and faults, for stored question files").under(&[kafka]);
         self.add(Tier::Full, LATEST_STARTER, latest)
@@ -128,6 +130,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
         controls
     }
 
+    #[must_use]
     pub fn violations(self) -> Vec<Violation<M>> {
         self.all.into_iter().flat_map(|scenario| scenario.violations).collect()
     }

@@ -1,7 +1,7 @@
 //! What a protocol provides so that users can combine its variants, mutants and bounds freely.
 
 use fencepost_fixtures::trace::Protocol as TraceProtocol;
-pub use fencepost_fixtures::variants::values::{Variant};
+pub use fencepost_fixtures::variants::values::Variant;
 use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 
@@ -20,11 +20,13 @@ pub trait Tunable: Catalogue {
 
     /// Returns the protocol's variants. By default, they are those that the trace format defines for the protocol of
     /// the same name.
+    #[must_use]
     fn variants() -> Vec<Variant> {
         let protocol = TraceProtocol::ALL.into_iter().find(|protocol| protocol.name() == Self::NAME);
         Variant::of(protocol.expect("the protocol has traces"))
     }
     /// The configurations whose bounds a name can select.
+    #[must_use]
     fn templates() -> Vec<Configuration<Self>> {
         Self::configurations()
     }
@@ -39,11 +41,13 @@ pub trait Tunable: Catalogue {
         Ok(())
     }
     /// What a report must say if the model cannot see a known bug within these bounds.
+    #[must_use]
     fn blind_spot(_: &Self::Bounds) -> Option<&'static str> {
         None
     }
     /// Returns a copy of this configuration with the given variant, rules, mutants and bounds. A trace's header names the
     /// first mutant.
+    #[must_use]
     fn rebuilt(
         &self,
         variant: &'static str,

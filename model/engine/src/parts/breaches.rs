@@ -10,11 +10,13 @@ impl Breaches {
         self.0.push((bit, text.to_string()));
     }
 
+    #[must_use]
     pub fn bits(&self) -> u32 {
         self.0.iter().fold(0, |bits, (bit, _)| bits | bit)
     }
 
     /// Describes the first breach of the property with this index.
+    #[must_use]
     pub fn text(self, property: usize) -> Option<String> {
         self.0.into_iter().find(|(bit, _)| *bit == 1 << property).map(|(_, text)| text)
     }

@@ -54,6 +54,7 @@ impl Needs {
 
     /// True if a wanted property reads the data with this index in [`Forgetting::readers`].
     #[inline]
+    #[must_use]
     pub fn reads(self, data: usize) -> bool {
         self.data >> data & 1 == 1
     }
@@ -61,6 +62,7 @@ impl Needs {
     /// The wanted ones of these properties.
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the cast selects bits")]
+    #[must_use]
     pub fn wanted(self, properties: u32) -> u32 {
         properties & self.properties as u32
     }

@@ -6,14 +6,14 @@ mod cluster;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use fencepost_bugs::{KafkaRelease};
+use fencepost_bugs::KafkaRelease;
 use proptest::prelude::*;
 use strum::VariantArray;
 
 use self::cluster::{Cluster, Dice, Output, Source};
-use fencepost_bugs::{Bug};
-use crate::bugs::claims::{claims_of};
+use crate::bugs::claims::claims_of;
 use crate::settings::{Check, Effect, Scope, Setting, Settings, Version};
+use fencepost_bugs::Bug;
 
 /// For each bug, the conditions that rule it out.
 static CLAIMS: LazyLock<BTreeSet<Vec<&str>>> = LazyLock::new(|| {

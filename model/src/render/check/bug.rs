@@ -2,15 +2,14 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Status;
 use fencepost_engine::program;
-use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::config::Question;
 use indexmap::{IndexMap, IndexSet};
 
 use super::comparison;
 use super::grid::{self, Totals, cell, holds, violated};
-use fencepost_bugs::{Bug};
 use crate::cause::{Length, rejected_in};
 use crate::check::outcome::{CheckResult, Run};
 use crate::check::progress::short;
@@ -175,8 +174,7 @@ impl<'a> Compared<'a> {
     }
 
     fn headline(&self) -> String {
-        let label =
-            |bug: &NamedBug| bug.past().map_or_else(|| bug.name(), fencepost_bugs::Bug::label);
+        let label = |bug: &NamedBug| bug.past().map_or_else(|| bug.name(), fencepost_bugs::Bug::label);
         let (name, first) = (&self.comparison.name, &self.comparison.bugs[0].0);
         let Some(kip) = self.comparison.kip else { return format!("{}: {}", label(first), first.known.title) };
         let doubt =

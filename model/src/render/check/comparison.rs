@@ -1,7 +1,7 @@
 //! Several designs within the same bounds, as a table of properties by design.
 
+use fencepost_bugs::KafkaRelease;
 use fencepost_engine::keys::text;
-use fencepost_bugs::{KafkaRelease};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};

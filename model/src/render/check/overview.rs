@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use fencepost_bugs::Bug;
 use fencepost_fixtures::program::wrap;
-use fencepost_bugs::{Bug};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use indexmap::IndexMap;

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::program;
 use fencepost_fixtures::program::wrap;
-use fencepost_bugs::{Bug};
 use indexmap::{IndexMap, IndexSet};
 
 use super::answer::{Answer, Caveat};

@@ -2,6 +2,7 @@
 
 mod steps;
 
+use fencepost_bugs::Bug;
 use fencepost_controller::harness::configurations::{FIXED, KAFKA};
 use fencepost_controller::setting::{Mutant, Setting};
 use fencepost_controller::{Controller, QUORUM};
@@ -11,7 +12,6 @@ use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
 use fencepost_fixtures::{Document, variants};
-use fencepost_bugs::{Bug};
 
 use crate::traces::exporter::configuration;
 

@@ -13,7 +13,6 @@ use fencepost_engine::protocol::{Exported, Goal, Walk};
 use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
-use fencepost_bugs::history::{release_table};
 use fencepost_fixtures::variants::reference::ReferenceRules;
 use fencepost_fixtures::variants::{self, TruncationRule};
 use fencepost_tiering::Tiering;

@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_bugs::{KafkaRelease};
-use fencepost_bugs::design::{Design};
-use fencepost_bugs::{Bug};
+use fencepost_bugs::Bug;
+use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::design::Design;
 
 use super::commits::Commit;
 use super::group::Group;
@@ -46,8 +46,7 @@ fn cause(released: Partition, before: &Known, after: &Known, joins: bool, has_sm
 pub(super) fn bugs(design: &Design) -> BTreeSet<&'static str> {
     let fix = |name: &str| *Bug::among(fixes(), name).first().expect("the index has every bug");
     let release = design.release.or_else(|| KafkaRelease::named(design.variant));
-    let has_finding =
-        |name: &&str| release >= Some(fix(name).since) && !design.has(fix(SECOND_REVOCATION));
+    let has_finding = |name: &&str| release >= Some(fix(name).since) && !design.has(fix(SECOND_REVOCATION));
     let findings = [SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN].into_iter().filter(has_finding);
     let fixed_later = [FENCED_REJOIN, KIP_1251].into_iter().filter(|name| !design.has(fix(name)));
     findings.chain(fixed_later).chain((design.rules["release"] == "4.0").then_some(FENCED_IN_REVOCATION)).collect()

@@ -25,7 +25,7 @@ mod offsets;
 
 use std::collections::BTreeSet;
 
-use fencepost_bugs::design::{Design};
+use fencepost_bugs::design::Design;
 
 use self::commits::Sent;
 use self::findings::{REJOIN, SECOND_REVOCATION, SMALLER_SUBSCRIPTION};

@@ -24,8 +24,8 @@ impl Hash for Actors {
             other.hash(hasher);
         }
         let Reader { at, target, view } = *reader;
-        let [[a, b], [c, d], [e, f]] = view.map(|View { offset, time }| [offset, time]);
-        hasher.write_u64(u64::from_le_bytes([at, target, a, b, c, d, e, f]));
+        let [a, b, c] = view.map(|View { offset, time }| [offset, time]);
+        hasher.write_u64(u64::from_le_bytes([at, target, a[0], a[1], b[0], b[1], c[0], c[1]]));
     }
 }
 

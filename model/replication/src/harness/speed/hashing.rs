@@ -39,6 +39,7 @@ impl Hash for Actors {
 }
 
 impl Hash for Broker {
+    #[allow(clippy::too_many_lines, reason = "it names each field twice")]
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Self {
             ref log,
