@@ -147,6 +147,9 @@ def samples(release: str, old: Path) -> None:
     if release == formats.CITATIONS.name:
         formats.export_with_old_citations(old, MODEL, CONFORMANCE)
         formats.list_with_messages(old, CONFORMANCE)
+    if release == formats.HARMS.name:
+        formats.list_with_harms(old, CONFORMANCE)
+        formats.report_of_a_review(old, MODEL)
 
 
 def main(releases: list[str]) -> None:

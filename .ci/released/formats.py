@@ -19,6 +19,7 @@ EXPORTS = SAMPLES.with_name("91345319")
 STORIES = SAMPLES.with_name("048afba7")
 PROMISES = SAMPLES.with_name("2fd3a43c")
 CITATIONS = SAMPLES.with_name("046fefef")
+HARMS = SAMPLES.with_name("95b7a2c0")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -180,6 +181,27 @@ def list_with_messages(old: Path, conformance: Path) -> None:
     """An expectation list still accepts the failures whose wording it has stored."""
     options = ["--protocol=fencing", "--variant=no-fencing", "--hold-against=all"]
     run(old, conformance, "replay", *options, f"--expect={CITATIONS}/no-fencing.yaml")
+
+
+def list_with_harms(old: Path, conformance: Path) -> None:
+    """After one update, a list still accepts the flaw that it was written for, and keeps its reason."""
+    driver = (old / "conformance/drivers/python/coordinator.py").read_text()
+    (old / "driver.py").write_text(driver.replace("<= member.epoch:", "== member.epoch:"))
+    listed = Path(shutil.copy(HARMS / "list.yaml", old))
+    test: list[str | Path] = [conformance, "test", "--target=python3 driver.py", "--count=3", f"--expect={listed}"]
+    run(old, *test, "--update-expect")
+    run(old, *test)
+    [[released]] = documents(HARMS / "list.yaml")
+    if released["reason"] not in listed.read_text():
+        sys.exit("an update has dropped the reason of a released list")
+
+
+def report_of_a_review(old: Path, model: Path) -> None:
+    """A hunt replaces the released report of a review, and keeps its keys."""
+    report = Path(shutil.copy(HARMS / "hunt.json", old))
+    options = ["--rule=unrevoked_exit=epoch-bumped", "--effort=1", "--fail-on=new", f"--json={report}"]
+    run(old, model, "hunt", "fencing/4.4", *options)
+    require_keys(HARMS / report.name, report)
 
 
 def require_passes(release: str, old: Path, conformance: Path, file: Path) -> None:
