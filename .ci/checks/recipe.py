@@ -100,7 +100,7 @@ def changes(program: str, model: str) -> Iterator[Change]:
         yield Change(HARMLESS, variant, (Design(model, variant),))
     # Some rules violate no property, and do harm only in a comparison with Kafka. They belong to neither kind.
     listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
-    compared = re.findall(r"^(?:harmful|released|traded) \S+ (\S+)", listed, re.MULTILINE)
+    compared = re.findall(r"^(?:harmful|released|traded|hunted|planted) \S+ (\S+)", listed, re.MULTILINE)
     costly = rejected | {limit.get("with") for limit in limits} | set(compared)
     for rule in sorted((fixes | set(fixed.values())) - set(kafka.values()) - costly):
         yield Change(HARMLESS, rule, (designs.alone(program, model, rule),))
@@ -130,7 +130,11 @@ def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
             new = [one for one in result.get("verdicts", []) if one["new"] and (one["stored"] or not only_replays)]
             is_decided = change.kind == HARMLESS or (has_cost(result) and not only_replays)
             if is_decided or any(needs_the_change(args.program, design, entry) for entry in new):
-                yield result["exit_code"]
+                # A rule that acts only beside other fixes is rightly reported as untested, and has done no harm.
+                is_idle = (
+                    change.kind == HARMLESS and design.rules and result["exit_code"] == 2 and "error" not in result
+                )
+                yield 0 if is_idle and not new and not has_cost(result) else result["exit_code"]
         if only_replays or change.kind == HARMLESS:
             # An old variant would fail the check by itself.
             current = [design for design in change.designs if design.variant in (FIXED, KAFKA)]

@@ -33,6 +33,11 @@ const UNREAD: Condition<Consumer> = Condition::new(
     |_, state| !without(state, left::UNREAD),
 );
 
+/// True if the client has skipped a record. One that the application skips by choosing its position is no loss.
+pub(crate) fn has_skipped_record(state: &State) -> bool {
+    !without(state, fault::SKIPPED) && without(state, left::UNREAD)
+}
+
 pub(crate) static CONDITIONS: &[Condition<Consumer>] = &[UNCLEAN, UNREAD];
 
 // The bit of a property in `WorldState::violated` is its index in `CLAIMS`.

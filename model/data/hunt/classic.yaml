@@ -5,6 +5,7 @@ large:
 - partitions=2:joins=2:commits=2:transactions=1
 - members=3:partitions=2:joins=2:commits=1:transactions=1
 - members=3:partitions=3:joins=4:commits=2:transactions=2
+shape: [partitions, outside]
 sized_by: [members]
 faults:
   cooperative assignment: [cooperative=true]

@@ -33,6 +33,7 @@ probes:
 long_probes:
 # A tombstone expires while a consumer holds its value (KIP-534). The fixed variant needs three rounds for that.
 - offsets=3:keys=2:rolls=1:clock=2:map_least=1:map_most=1:grain=steps:aborts=true:reader=read_committed
+shape: [keys, deletable, producers, replicas, retention, altered, expiry, capacity, map_least, map_most, protocol, min_lag, max_lag, dirty_percent, other, patience]
 faults:
   a full offset map: ["map_least=1:map_most=1", "map_least=1:map_most=3"]
   a consumer: ["reader=read_committed:retention=2", "reader=read_uncommitted:retention=2"]

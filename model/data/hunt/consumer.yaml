@@ -14,6 +14,7 @@ probes:
 - start.ends=1,1,0:start.high=1:start.committed=offset-2-epoch-1:unclean=1:appends=0,1,0:metadata=2:stale=1:elapses=1
 - start.ends=1,1,0:start.high=1:start.read=1:unclean=1:appends=0,2,0:metadata=2:stale=1:elapses=2:commits=1:restarts=1
 - start.ends=2,1,0:start.high=2:start.committed=offset-2-epoch-0:unclean=1:appends=1,2,0:metadata=2:stale=1:elapses=2
+shape: [batch]
 sized_by: [brokers]
 faults:
   unclean elections: [unclean=1, unclean=2]

@@ -19,15 +19,25 @@ large:
 - elr=false:writes=2
 probes:
 - brokers=3:replicas=1:min_isr=1:reassignments=1:resizes=true:cancellations=1:stops=1
-compared:
-- general:brokers=2:replicas=2:down=B:settings=1:crashes=1:lossy=true
-- general:brokers=2:replicas=2:down=B:switches=1:crashes=1:lossy=true
-- general:brokers=2:replicas=2:elr=false:down=B:switches=1:crashes=1:lossy=true
-- general:brokers=2:replicas=2:down=B:deletions=1
-- general:replicas=2:down=B,D:reassignments=1:cancellations=1:crashes=1:lossy=true
-- general:brokers=2:replicas=1:reassignments=1:disk_failures=1:stops=1
-- general:brokers=2:replicas=2:down=A,B:reassignments=1:resizes=true:disk_failures=1
-- general:brokers=3:replicas=2:down=B,C:reassignments=2:resizes=true:crashes=1:lossy=true
+compared_sizes:
+- brokers=2:replicas=2
+- brokers=2:replicas=2:down=B
+- brokers=2:replicas=2:down=A,B
+- brokers=2:replicas=2:elr=false:down=B
+- brokers=3:replicas=2
+- brokers=3:replicas=2:down=B
+- brokers=3:replicas=2:down=A,B
+- brokers=3:replicas=2:elr=false:down=B
+compared_probes:
+- brokers=2:replicas=2:down=B:settings=1:crashes=1:lossy=true
+- brokers=2:replicas=2:down=B:switches=1:crashes=1:lossy=true
+- brokers=2:replicas=2:elr=false:down=B:switches=1:crashes=1:lossy=true
+- brokers=2:replicas=2:down=B:deletions=1
+- replicas=2:down=B,D:reassignments=1:cancellations=1:crashes=1:lossy=true
+- brokers=2:replicas=1:reassignments=1:disk_failures=1:stops=1
+- brokers=2:replicas=2:down=A,B:reassignments=1:resizes=true:disk_failures=1
+- brokers=3:replicas=2:down=B,C:reassignments=2:resizes=true:crashes=1:lossy=true
+shape: [records]
 sized_by: [brokers, replicas, min_isr, elr]
 raises:
   min_isr=2: replicas=2

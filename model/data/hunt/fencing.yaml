@@ -14,8 +14,12 @@ probes:
 - give_ups=1:statics=a:leaves=1:restarts=1
 - members=1:statics=a:leaves=1:restarts=1:commits=1:fetches=1:answers=true
 - members=1:transactions=1:commits=2:fetches=1:answers=true
-compared:
-- alone-with-smaller-subscription
+compared_sizes:
+- members=1:targets=1
+- members=1:targets=2:commits=1
+compared_probes:
+- members=1:other_partitions=1:give_ups=1:assign_step=true:subscriptions=1:interval=true:outside=1
+shape: [partitions, other_partitions, max_size, outside]
 sized_by: [members]
 faults:
   more targets: [targets=3]

@@ -10,6 +10,7 @@ large:
 - brokers=3:outside=1:keys=2:committed=true:writes=4:elections=3:shrinks=2
 - brokers=3:min_isr=2:keys=2:writes=4:pairs=1:transaction=true:elections=3:shrinks=2
 - brokers=4:outside=1:min_isr=2:keys=2:committed=true:writes=4:elections=3:shrinks=2
+shape: [keys, outside]
 sized_by: [brokers, min_isr]
 # Among searches of equal cost, the last kind goes first.
 faults:

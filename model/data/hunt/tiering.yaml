@@ -10,6 +10,7 @@ large:
 - writes=4:rolls=6:elections=2:shrinks=1
 - uploaded=1:writes=2:transactional=2:rolls=6:elections=3:shrinks=2
 - brokers=3:outside=1:writes=4:transactional=1:rolls=7:elections=3:shrinks=2
+shape: [outside, uploaded, retention_size]
 sized_by: [brokers]
 # Among searches of equal cost, the last kind goes first.
 faults:

@@ -4,7 +4,6 @@
 //! these functions are optimised there, once. The registry compiles all other generic code without optimisation.
 
 use crate::assertion::FailedAssertion;
-use crate::comparison::{Graph, graph_of};
 use crate::distributed::expand::{Expand, Expander};
 use crate::effect::Pair;
 use crate::erased::ErasedWorld;
@@ -41,7 +40,6 @@ pub struct Compiled<P: Catalogue> {
     pub erased: fn(World<P>) -> ErasedWorld,
     pub expander: fn(World<P>) -> Box<dyn Expand>,
     pub failed_assertion: fn(&World<P>, &str, &Limits) -> Option<FailedAssertion>,
-    pub graph: fn(&P, usize) -> Option<Graph>,
     pub differs: fn(&P, &P, Option<Walks>, &Limits) -> Result<bool, StopReason>,
 
     pub count_on_walks: fn(&P, Walks, &Limits, &dyn Observer) -> Counted,
@@ -73,7 +71,6 @@ impl<P: Catalogue> Compiled<P> {
             erased: ErasedWorld::new,
             expander: |world| Box::new(Expander::new(world)),
             failed_assertion: panic_search::find,
-            graph: graph_of,
             differs: |one, other, walks, limits| Pair::new(one, other).differs(walks, limits),
             count_on_walks: walks::count,
             shortest_on_walks: walks::shortest,

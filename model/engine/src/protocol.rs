@@ -141,7 +141,8 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     fn outcome(_world: &World<Self>, _state: &WorldState<Self>) -> Impact {
         Impact::default()
     }
-    /// True if the step gives an error to an application or an operator, for such a comparison.
+    /// True if the step gives an error to an application or an operator, for such a comparison. The result is cached with
+    /// that of the step's handler, so it may depend only on what that reads and sends.
     fn refuses(&self, _before: &WorldState<Self>, _action: &ActionOf<Self>, _after: &WorldState<Self>) -> bool {
         false
     }

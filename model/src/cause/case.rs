@@ -20,6 +20,7 @@ use serde_json::Value;
 
 use super::trigger::Steps;
 use super::{Repair, repaired, trigger_of};
+use crate::check::schedule::Engine;
 
 /// The limit of a search that shrinks or attributes a violation.
 const EXPERIMENT_STATES: u64 = 150_000;
@@ -218,6 +219,29 @@ impl<'a> Diagnoser<'a> {
         if !is_exhaustive {
             return Ok(self.case(question, property, &script));
         }
+        Ok(Some(Case { question, config, property, path, shortest: true, script }))
+    }
+
+    /// The shortest violation, by the search with which `check` decides one property. An error means that it is undecided.
+    pub(crate) fn decided(
+        &self,
+        question: &Question,
+        property: usize,
+        limits: &Limits,
+    ) -> Result<Option<Case>, StopReason> {
+        let question = Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() };
+        let Ok(config) = self.registry.configure(&question) else { return Ok(None) };
+        let request = Request {
+            properties: 1 << property,
+            stops_at: 1 << property,
+            forgets: true,
+            strategy: Engine::Auto.strategy(None),
+            ..Request::new(limits, &Silent)
+        };
+        let space = config.instance.state_space().expect("the question takes no walks");
+        let Shortest { path, cut, .. } = space.survey(&request).shortest(property);
+        let Some(path) = path else { return cut.map_or(Ok(None), Err) };
+        let script = config.instance.script(&path);
         Ok(Some(Case { question, config, property, path, shortest: true, script }))
     }
 

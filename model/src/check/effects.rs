@@ -13,6 +13,8 @@ use crate::story::Story;
 
 /// The limit of the search for a rule's effect without `--state-limit`. It has no symbolic form.
 const MOST_STATES: u64 = 20_000_000;
+/// The limit of that search before a hunt.
+const HUNT_STATES: u64 = 200_000;
 /// With a budget of `any`, only the lean search ends. So these walks must find the effect, or it stays undecided.
 const UNLIMITED_WALKS: Walks = Walks { seed: 0, number: 5000, steps: 30 };
 
@@ -29,16 +31,33 @@ impl OwnCheck {
             let absent = rest.absent_faults(&|other| other == key.name).into_iter();
             absent.map(|sentence| Remark::Untested(Some(key.name.clone()), sentence))
         });
-        let in_bounds = |question: &Question| {
-            self.story.as_ref().map_or_else(|| question.clone(), |story| story.in_bounds(question))
-        };
-        let mut rules =
-            without_each_rule(&self.given, &self.config, &|question| registry.configure(&in_bounds(question)).ok());
+        let mut rules = self.without_each_rule(registry);
         rules.retain(|(key, _)| !untested.iter().any(|name| name.eq_ignore_ascii_case(key)));
         let rules = rules
             .iter()
             .filter_map(|(key, without)| idle_rule(key, [&self.config, without], self.story.as_ref(), limits));
         faults.chain(rules).collect()
+    }
+
+    /// The keys under `untested` that a hunt of the design need not test. It must test a rule that takes no effect here
+    /// either, because otherwise nothing does.
+    pub(crate) fn untested_in_a_hunt(&self, registry: &Registry) -> Vec<String> {
+        let mut keys = self.expected.untested.clone();
+        let limits = Limits { states: Some(HUNT_STATES), ..Limits::default() };
+        for (rule, without) in self.without_each_rule(registry) {
+            let is_listed = keys.iter().any(|key| key.eq_ignore_ascii_case(&rule));
+            if is_listed && idle_rule(&rule, [&self.config, &without], self.story.as_ref(), &limits).is_some() {
+                keys.retain(|key| !key.eq_ignore_ascii_case(&rule));
+            }
+        }
+        keys
+    }
+
+    fn without_each_rule(&self, registry: &Registry) -> Vec<(String, ResolvedConfig)> {
+        let in_bounds = |question: &Question| {
+            self.story.as_ref().map_or_else(|| question.clone(), |story| story.in_bounds(question))
+        };
+        without_each_rule(&self.given, &self.config, &|question| registry.configure(&in_bounds(question)).ok())
     }
 
     pub(super) fn advice_on(&self, idle_keys: &[String]) -> String {

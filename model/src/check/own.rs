@@ -51,6 +51,16 @@ pub(crate) struct Expected {
     pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
     /// For an expected failure, the names of the only causes that it may have.
     pub(crate) causes: BTreeMap<usize, Vec<String>>,
+    /// The further harms that a hunt of the design may find. The question's own bounds need not show them.
+    pub(crate) accepted: Vec<Accepted>,
+}
+
+/// A harm that the user accepts, but only with this cause.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Accepted {
+    /// The name of a property, or of a harm that no property describes.
+    pub(crate) harm: String,
+    pub(crate) cause: String,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -33,7 +33,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line")]
 #[command(after_help = "\
 Examples:
-  fencepost-model hunt fencing/4.4 --rule unrevoked_exit=epoch-bumped
+  fencepost-model hunt fencing/4.4 --rule current_epoch=checked-while-behind
   fencepost-model hunt questions --more-events --fail-on new
   fencepost-model hunt replication/4.4 --set min.insync.replicas=3
   fencepost-model hunt fencing/fixed --rule KIP-1251=undone --until new
@@ -67,9 +67,9 @@ pub(super) struct Arguments {
     /// Also list the unchanged causes, all that was not covered, and what the model assumes
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
-    /// The causes for which the hunt exits with 1
-    #[arg(long, value_enum, value_name = "CAUSES", default_value_t, help_heading = "Reports")]
-    fail_on: FailOn,
+    /// The causes for which the hunt exits with 1 [default: new if the design has a change, and otherwise any]
+    #[arg(long, value_enum, value_name = "CAUSES", help_heading = "Reports")]
+    fail_on: Option<FailOn>,
     /// Write a question file for each cause into this directory; it fails with the bug, and passes with the fix that it names
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     save: Option<PathBuf>,
@@ -142,7 +142,7 @@ impl Arguments {
         print: &mut dyn FnMut(String),
     ) -> Result<Finished<'_>, CliError> {
         let (mut hunts, effort) = (Vec::new(), self.effort.map(u64::from));
-        for hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
+        for mut hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
             let more = if self.more_events { hunted.with_more_events(registry)? } else { None };
             // A model without such events gets the second hunt's effort in its only one.
             let rest = effort.map(|effort| effort.div_ceil(2)).filter(|_| self.more_events);
@@ -199,9 +199,10 @@ impl Arguments {
             replays_stored: !self.no_stored_paths,
             until: self.until.clone(),
             fail_on: self.fail_on,
-            expected: hunted.expected.clone(),
+            accepted: hunted.accepted.clone(),
             refuses_losses: hunted.refuses_losses,
             untested: hunted.untested.clone(),
+            further_events: hunted.further_events.clone(),
         };
         let hunt = Hunt::new(registry, question, options)
             .map_err(|error| with_meant_keys(error, &hunted.question, registry))?;

@@ -14,6 +14,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::Hunt;
+use super::equal_events::Covered;
 use super::ladder::Ladder;
 use super::plan::Change;
 use super::searches::Searched;
@@ -162,8 +163,10 @@ pub(crate) struct Coverage {
     pub(super) never_varied: Vec<String>,
     /// The names of the model's properties that no search exercised.
     pub(super) never_checked: Vec<&'static str>,
-    /// The configurations that were too large to compare the design's costs with the baseline's.
+    /// The configurations in which a comparison of equal events was due, and which were too large for it.
     pub(super) costs_not_compared: BTreeSet<String>,
+    /// `None` if the hunt had no such comparison to make.
+    pub(super) equal_events: Option<Covered>,
     pub(super) stored_paths: StoredPaths,
     occurred: Vec<&'static str>,
     not_checked: Vec<&'static str>,
@@ -193,6 +196,11 @@ pub(super) struct Size {
 }
 
 impl Coverage {
+    pub(super) fn set_compared(&mut self, covered: Covered) {
+        self.costs_not_compared.clone_from(&covered.too_large);
+        self.equal_events = Some(covered);
+    }
+
     pub(super) fn new(hunt: &Hunt<'_>, ladder: &Ladder, tally: &Tally) -> Self {
         let (plan, instance, seen) = (&hunt.plan, hunt.design.instance.as_ref(), &tally.observed);
         let mut rest = Unviolated::new(instance, tally.flags, true).with(instance, Some(seen.clone()));
@@ -255,6 +263,7 @@ impl Coverage {
             never_varied: constant.collect(),
             never_checked: unchecked.map(|property| fullest.property_name(property.id)).chain(goals).collect(),
             costs_not_compared: BTreeSet::new(),
+            equal_events: None,
             stored_paths: tally.stored,
             sizes: sizes.collect(),
             possible: [kinds, kinds * kinds.saturating_sub(1) / 2 + repeatable],

@@ -5,9 +5,29 @@ use std::fmt::Write;
 use fencepost_fixtures::program::counted;
 
 use super::coverage::{Coverage, Size, StoredPaths};
+use super::equal_events::Covered;
 use crate::render::check::scope;
 use crate::render::text::grouped;
 use crate::render::text::{first_of, wrapped};
+
+impl Covered {
+    fn brief(&self) -> String {
+        let bounds = counted(self.bounds, "configuration", "configurations");
+        format!("equal events in {bounds}, of which the change affects {}", self.with_effect)
+    }
+
+    fn text(&self) -> String {
+        let Self { only_without_a_race, with_unmatched_events, unmatched_events, counterexamples, .. } = self;
+        let mut out = format!("Compared with the baseline: {}.\n", self.brief());
+        let _ = writeln!(out, "  Only without a race: {only_without_a_race} of them.");
+        let _ = writeln!(out, "  Counterexamples whose own events were compared: {counterexamples}.");
+        if !unmatched_events.is_empty() {
+            let lead = format!("  In {with_unmatched_events}, the baseline could not always follow these events:");
+            out += &wrapped(&lead, 4, unmatched_events.iter().cloned());
+        }
+        out
+    }
+}
 
 impl Coverage {
     /// What was covered, and the main faults that were not.
@@ -16,11 +36,16 @@ impl Coverage {
         let absent: Vec<_> = self.never_enabled.iter().map(String::as_str).chain(self.never_occurred.clone()).collect();
         let sampled = first_of(&self.only_sampled, 2, "others").join(", ");
         let sampled = if sampled.is_empty() { sampled } else { format!("; only sampled: {sampled}") };
-        let covered = format!("{exhausted} small configurations in full, and {walks} random runs{sampled}");
+        let compared = self.equal_events.as_ref().map_or_default(|one| format!("; {}", one.brief()));
+        let covered = format!("{exhausted} small configurations in full, and {walks} random runs{sampled}{compared}");
         let mut not_covered = first_of(&absent, 3, "other faults");
         if !self.costs_not_compared.is_empty() {
             let large = counted(self.costs_not_compared.len(), "larger configuration", "larger configurations");
-            not_covered.push(format!("the change's costs in {large}"));
+            not_covered.push(format!("equal events in {large}"));
+        }
+        if let Some(compared) = self.equal_events.as_ref().filter(|one| !one.unmatched_events.is_empty()) {
+            let events = counted(compared.unmatched_events.len(), "event", "events");
+            not_covered.push(format!("what follows {events} where only the change allows them"));
         }
         [covered, not_covered.join(", ")]
     }
@@ -40,6 +65,7 @@ impl Coverage {
             never_varied,
             never_checked,
             costs_not_compared,
+            equal_events,
             stored_paths: StoredPaths { replayed, violating, searched, skipped, unfit },
             warnings,
             gaps,
@@ -107,8 +133,9 @@ impl Coverage {
         if !never_checked.is_empty() {
             out += &wrapped("Never checked:", 2, never_checked.iter().map(ToString::to_string));
         }
+        out.extend(equal_events.iter().map(Covered::text));
         if !costs_not_compared.is_empty() {
-            out += &wrapped("Too large to compare the costs:", 2, costs_not_compared.iter().cloned());
+            out += &wrapped("Too large to compare equal events in a race:", 2, costs_not_compared.iter().cloned());
         }
         if !gaps.is_empty() {
             let _ = write!(out, "Properties:\n{gaps}");

@@ -15,8 +15,10 @@
 //! | `ladder` | the order of the exhaustive searches |
 //! | `triage` | one entry per cause |
 //! | `naming` | the cause that the report gives each entry |
+//! | `review` | the order and the time of the next three |
 //! | `baseline` | what the user's change fixes and adds |
-//! | `costs` | the harm of that change that no property names |
+//! | `credit` | the larger bounds in which a fix must hold |
+//! | `equal_events` | the harm that only the change has after the same events |
 //! | `untested` | the user's faults and rules that had no effect |
 //! | `permitted` | the loss that a setting permits |
 //! | `stalls` | endless work |
@@ -26,10 +28,11 @@
 
 pub(crate) mod baseline;
 mod boundaries;
-mod costs;
 mod coverage;
 mod covered;
+mod credit;
 mod enlarged;
+mod equal_events;
 mod ladder;
 #[cfg(test)]
 mod laws;
@@ -37,6 +40,7 @@ mod naming;
 mod permitted;
 mod plan;
 pub(crate) mod report;
+mod review;
 mod schedule;
 mod searches;
 mod stalls;
@@ -58,6 +62,8 @@ use fencepost_registry::shipped::Shipped;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use self::coverage::{Coverage, Tally};
+pub(crate) use self::equal_events::COST_NAMES;
+use self::equal_events::Cost;
 use self::ladder::Ladder;
 pub(crate) use self::plan::more_events;
 use self::plan::{Change, Plan};
@@ -67,11 +73,17 @@ use self::triage::Found;
 use crate::cause::{Diagnoser, Repair};
 use crate::check::causes::is_among;
 use crate::check::counterexample::Counterexample;
+use crate::check::own::Accepted;
 use crate::route::{baseline_of, design_in_words};
 
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
 /// The baseline's hunt gets one part in this many of the time, or adds that part to the effort.
 const BASELINE_SHARE: u32 = 4;
+/// Without an effort, the comparison of other rules gets one part in this many of the time.
+const REVIEW_SHARE: u32 = 2;
+
+/// Receives a line of text, and the new causes since its last call.
+type Progress<'a> = dyn FnMut(&str, &[Entry]) + 'a;
 
 #[derive(Clone, Default)]
 pub(crate) struct Options {
@@ -83,13 +95,16 @@ pub(crate) struct Options {
     pub(crate) replays_stored: bool,
     /// The hunt ends as soon as an entry has this name, or, for `new`, as soon as a cause is new.
     pub(crate) until: Option<String>,
-    pub(crate) fail_on: FailOn,
-    /// The names of the causes that are not new, because the user expects them.
-    pub(crate) expected: Vec<String>,
+    /// Without it, a comparison fails for what is new, and any other hunt for every cause.
+    pub(crate) fail_on: Option<FailOn>,
+    /// The harms that are not new, because the user accepts them.
+    pub(crate) accepted: Vec<Accepted>,
     /// True if a loss that the pinned settings permit fails the hunt, unless it is expected.
     pub(crate) refuses_losses: bool,
     /// The keys of the faults that need not occur, and of the rules that need not take effect.
     pub(crate) untested: Vec<String>,
+    /// The pins with which a second hunt of the design follows.
+    pub(crate) further_events: Vec<(String, String)>,
 }
 
 #[cfg(test)]
@@ -118,12 +133,11 @@ impl Label {
 }
 
 /// The causes that fail a hunt.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum FailOn {
     /// Every violation, also of a known finding or limit
-    #[default]
     Any,
-    /// Only a violation that your change adds, or that has no known cause
+    /// Only a harm that your change adds, or a violation that has no known cause
     New,
 }
 
@@ -142,7 +156,8 @@ pub(crate) struct HuntResult {
     pub(crate) entries: Vec<Entry>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
     pub(crate) fixed: Vec<Entry>,
-    cost: Option<costs::Cost>,
+    /// The harms of the change that no property describes, the worst first.
+    costs: Vec<Cost>,
     pub(crate) coverage: Coverage,
     /// If nothing else fails the hunt, a sentence for each of the user's keys that had no effect.
     untested: Vec<String>,
@@ -173,6 +188,10 @@ pub(crate) fn ledger_of(outcomes: &[HuntResult]) -> Ledger {
     for outcome in outcomes {
         outcome.enter(&mut ledger);
     }
+    // A harm that was found counts, whatever else is undecided.
+    if !outcomes.iter().any(HuntResult::has_new_harm) && outcomes.iter().any(HuntResult::is_undecided) {
+        ledger.mark(Cause::Lost);
+    }
     ledger
 }
 
@@ -181,14 +200,29 @@ impl HuntResult {
         conclusion(std::slice::from_ref(self))
     }
 
+    fn has_new_harm(&self) -> bool {
+        self.costs.iter().any(Cost::fails) || self.entries.iter().any(|entry| entry.is_new() || self.refuses(entry))
+    }
+
+    /// The counterexamples that only the design is known to have, and that may be added.
+    fn undecided(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(|entry| entry.is_undecided() && !entry.is_expected)
+    }
+
+    /// True if the hunt cannot say that it has found no added harm.
+    fn is_undecided(&self) -> bool {
+        let has_compared_nothing = self.coverage.equal_events.as_ref().is_some_and(equal_events::Covered::is_empty);
+        !self.has_found_wanted && (has_compared_nothing || self.undecided().next().is_some())
+    }
+
     fn enter(&self, ledger: &mut Ledger) {
-        let has_failure = self.cost.is_some() || self.entries.iter().any(|entry| self.fails(entry));
+        let has_failure = self.costs.iter().any(Cost::fails) || self.entries.iter().any(|entry| self.fails(entry));
         // A limit costs only its own hunt, so the others still need their evidence.
         let is_explained = has_failure || self.has_found_wanted || self.cut.is_some();
         ledger.require(&self.label.name, is_explained || self.coverage.has_evidence && self.untested.is_empty(), || {
             let limit = if self.effort.is_some() { "--effort" } else { "--time-limit" };
             if self.coverage.has_evidence {
-                return format!("{} Raise {limit}, add --more-events, or list that key under `untested` in a file's `expect`.", self.untested.join(" "));
+                return format!("{} Raise {limit}, or add --more-events. A file can list a fault under `untested` in its `expect`, and a rule that takes effect in the file's own bounds.", self.untested.join(" "));
             }
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });
@@ -279,11 +313,16 @@ impl<'a> Hunt<'a> {
     fn set_baseline(&mut self, question: Question) -> Result<(), QuestionError> {
         let (now, effort) = (Instant::now(), self.options.effort.map(|effort| effort / BASELINE_SHARE));
         let options = Options { effort, until: None, ..self.options.clone() };
-        let baseline = Self::alone(self.diagnoser.registry, question, options, Some(Arc::clone(&self.stored)))?;
-        self.baseline = Some(Box::new(baseline));
-        if let Some(end) = self.limits.deadline.as_mut().filter(|_| effort.is_none()) {
-            *end -= end.saturating_duration_since(now) / BASELINE_SHARE;
+        let mut baseline = Self::alone(self.diagnoser.registry, question, options, Some(Arc::clone(&self.stored)))?;
+        if let Some(end) = self.limits.deadline.filter(|_| effort.is_none()) {
+            let mut time = end.saturating_duration_since(now);
+            if baseline.beside(self, &self.given).is_some() {
+                time -= time / REVIEW_SHARE;
+            }
+            baseline.limits.deadline = Some(now + time);
+            self.limits.deadline = Some(now + time.saturating_sub(time / BASELINE_SHARE));
         }
+        self.baseline = Some(Box::new(baseline));
         Ok(())
     }
 
@@ -345,14 +384,14 @@ impl<'a> Hunt<'a> {
         })
     }
 
-    /// Searches this side, and names the causes. Returns true if it has ended at the cause of `--until`.
-    fn watch(&self, start: Instant, progress: &mut dyn FnMut(&str, &[Entry])) -> bool {
-        let mut announced = HashSet::new();
+    /// Runs `work` on a thread of its own, and meanwhile watches the limits and reports the progress.
+    fn supervise<T: Send>(&self, start: Instant, progress: &mut Progress<'_>, work: impl FnOnce() -> T + Send) -> T {
+        let mut announced: HashSet<_> = self.entries().iter().filter(|entry| entry.is_new()).map(Entry::name).collect();
         std::thread::scope(|scope| {
-            let (hunt, (running, ended)) = (self, mpsc::channel::<()>());
-            scope.spawn(move || {
-                hunt.search();
-                drop(running);
+            let (running, ended) = mpsc::channel::<()>();
+            let worker = scope.spawn(move || {
+                let _running = running;
+                work()
             });
             let mut is_running = true;
             while is_running {
@@ -368,7 +407,13 @@ impl<'a> Hunt<'a> {
                 entries.retain(|entry| entry.is_new() && announced.insert(entry.name()));
                 progress(&line, &entries);
             }
-        });
+            worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        })
+    }
+
+    /// Searches this side, and names the causes. Returns true if it has ended at the cause of `--until`.
+    fn watch(&self, start: Instant, progress: &mut Progress<'_>) -> bool {
+        self.supervise(start, progress, || self.search());
         let has_found_wanted = self.has_found_wanted();
         // The experiments that name a cause would meet a failed assertion again.
         if !self.work().has_panicked {
@@ -378,15 +423,21 @@ impl<'a> Hunt<'a> {
     }
 
     /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
-    pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> HuntResult {
+    pub(crate) fn run(self, label: Label, progress: &mut Progress<'_>) -> HuntResult {
         let start = self.created;
         let has_found_wanted = self.watch(start, progress);
         if let Some(baseline) = self.baseline.as_ref().filter(|_| !has_found_wanted && self.work().cut.is_none()) {
             baseline.watch(start, &mut |line, _| progress(&format!("{line} in the baseline"), &[]));
         }
         let sides = || std::iter::once(&self).chain(self.baseline.as_deref());
-        let is_safe = sides().all(|side| !side.work().has_panicked);
-        let mut fixed = self.baseline.as_ref().filter(|_| is_safe).map_or_default(|one| self.compare_with(one));
+        let has_no_panic = || sides().all(|side| !side.work().has_panicked);
+        let is_whole = !has_found_wanted && sides().all(|side| side.work().cut.is_none());
+        let review = self.baseline.as_ref().filter(|_| has_no_panic()).map_or_default(|baseline| {
+            let mut progress = |line: &str, news: &[Entry]| progress(&format!("{line}; comparing"), news);
+            self.supervise(start, &mut progress, || self.review(baseline, is_whole))
+        });
+        let is_safe = has_no_panic();
+        let mut fixed = review.fixed;
         let mut entries = self.entries();
         if has_found_wanted && self.options.until.as_deref() == Some("new") && !entries.iter().any(Entry::is_new) {
             self.cut_short("the violation that ended it has a known cause after all; leave out --until".to_owned());
@@ -398,7 +449,9 @@ impl<'a> Hunt<'a> {
                 (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
             });
         }
-        for entry in entries.iter_mut().filter(|entry| entry.is_new() && !entry.case.is_stall()) {
+        for entry in
+            entries.iter_mut().filter(|entry| (entry.is_new() || entry.is_undecided()) && !entry.case.is_stall())
+        {
             let Entry { case, diagnosis, .. } = &*entry;
             let mut steps = Counterexample::of(case.config.instance.as_ref(), &case.path, case.property_id());
             // The comparison explains an added violation, unless it is a known bug.
@@ -408,17 +461,20 @@ impl<'a> Hunt<'a> {
             entry.counterexample = Some(steps);
         }
         let is_listed = has_found_wanted || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
-        let spent: Duration = sides().map(|side| side.work().spent).sum();
+        let spent = review.spent + sides().map(|side| side.work().spent).sum();
         let cut = sides().find_map(|side| side.work().cut.clone());
         let failed_assertion = sides().find_map(|side| side.work().failed_assertion.clone());
         let mut coverage = {
             let work = self.work();
             Coverage::new(&self, &work.ladder, &work.tally)
         };
-        let is_whole = is_safe && !has_found_wanted && cut.is_none();
-        let length = self.options.effort.unwrap_or(start.elapsed());
+        let costs = review.equal_events.map_or_default(|equal_events| {
+            coverage.set_compared(equal_events.covered);
+            equal_events.costs
+        });
+        let usual = if self.baseline.is_some() { FailOn::New } else { FailOn::Any };
         let mut outcome = HuntResult {
-            cost: is_whole.then(|| self.cost(&entries, length, &mut coverage.costs_not_compared)).flatten(),
+            costs,
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             wanted: self.wanted.clone(),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),
@@ -430,7 +486,7 @@ impl<'a> Hunt<'a> {
             fixed,
             coverage,
             untested: Vec::new(),
-            fail_on: self.options.fail_on,
+            fail_on: self.options.fail_on.unwrap_or(usual),
             unconditional: self.question.unconditional,
             refuses_losses: self.options.refuses_losses,
             seconds: spent.as_secs_f64(),
@@ -454,14 +510,19 @@ impl<'a> Hunt<'a> {
         let found = self.found();
         let reported = |entry: &Entry| Entry {
             properties: found.properties_of(entry),
-            is_expected: self.expects(entry),
+            is_expected: self.accepts(&found, entry),
             ..entry.clone()
         };
         found.entries.iter().filter(|entry| !entry.needs_fixes).map(reported).collect()
     }
 
-    fn expects(&self, entry: &Entry) -> bool {
-        is_among(&self.options.expected, entry.cause(), &entry.case)
+    /// True if the user accepts every harm that the entry's cause was seen to do.
+    fn accepts(&self, found: &Found, entry: &Entry) -> bool {
+        let is_accepted = |property: &&str| {
+            let of_harm = self.options.accepted.iter().filter(|one| one.harm == *property);
+            is_among(&of_harm.map(|one| one.cause.clone()).collect::<Vec<_>>(), entry.cause(), &entry.case)
+        };
+        found.properties_of(entry).iter().all(is_accepted)
     }
 
     fn found(&self) -> MutexGuard<'_, Found> {
@@ -480,7 +541,7 @@ impl<'a> Hunt<'a> {
                     || entry.stands_for(until)
                     || entry.cause().brings_back(until, &entry.case)
                     || found.properties_of(entry).contains(&until.as_str())
-                    || until == "new" && entry.is_new() && !self.expects(entry)
+                    || until == "new" && entry.is_new() && !self.accepts(&found, entry)
             })
         };
         self.wanted.iter().any(wanted)
@@ -500,6 +561,10 @@ impl<'a> Hunt<'a> {
     /// More time does not help the search, and the searches that name a cause would be cut short too.
     fn out_of_memory(&self) {
         self.cut_short(format!("{}; raise --memory-limit, or lower --threads", StopReason::Memory));
+    }
+
+    fn out_of_time(&self) {
+        self.cut_short(format!("{} before the effort was spent; raise --time-limit", StopReason::Time));
     }
 
     fn cut_short(&self, reason: String) {

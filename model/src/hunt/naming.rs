@@ -19,7 +19,7 @@ impl Hunt<'_> {
                 && let Some(case) = diagnoser.moved(&other, case.question.clone())
                 && let Some(diagnosis) = Some(diagnoser.diagnose(&case)).filter(|own| own.name() == entry.name())
             {
-                self.record(Entry { diagnosis, case, ..entry.clone() });
+                self.record(Entry { diagnosis, case, compared: None, ..entry.clone() });
             }
             self.record(Entry { diagnosis, ..entry });
         }

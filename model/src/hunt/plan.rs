@@ -78,7 +78,10 @@ pub(super) struct Plan {
     pub(super) large: Vec<Change>,
     pub(super) probes: Vec<Change>,
     pub(super) long_probes: Vec<Change>,
-    pub(super) compared: Vec<String>,
+    pub(super) compared_sizes: Vec<Change>,
+    pub(super) compared_probes: Vec<Change>,
+    /// The numbers that describe the cluster or its start, besides those of `sized_by` and `fixed`.
+    shape: Vec<String>,
     sized_by: Vec<String>,
     /// For a pinned `KEY=VALUE`, the change without which that value has no effect.
     raises: IndexMap<String, Change>,
@@ -163,6 +166,16 @@ impl Plan {
         self.sized_by.first().map(String::as_str)
     }
 
+    /// True for a key that counts the brokers, the members or the replicas, or that is chosen with them.
+    pub(super) fn is_size(&self, key: &String) -> bool {
+        self.sized_by.contains(key)
+    }
+
+    /// True if the key, if it is a number, limits how often something happens.
+    pub(super) fn is_budget(&self, key: &String) -> bool {
+        ![&self.sized_by, &self.fixed, &self.shape].iter().any(|keys| keys.contains(key)) && !key.starts_with("start.")
+    }
+
     /// True if a size or a fault gives a key this value.
     pub(super) fn has(&self, pair: &(String, String)) -> bool {
         self.sizes.iter().chain(&self.large).chain(self.faults.values().flatten()).any(|one| one.0.contains(pair))
@@ -243,7 +256,12 @@ mod tests {
                 assert!(bounds.iter().any(|known| known.name == *key), "{key}");
                 assert!(with.iter().all(|faults| sizes().any(|size| build(size.clone().with(faults)).is_ok())));
             }
-            for size in sizes().chain(&plan.probes).chain(&plan.long_probes) {
+            for size in sizes()
+                .chain(&plan.probes)
+                .chain(&plan.long_probes)
+                .chain(&plan.compared_sizes)
+                .chain(&plan.compared_probes)
+            {
                 assert_eq!(build(size.clone()).err().map(|error| error.to_string()), None, "{size:?}");
             }
             for fault in faults() {

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::fmt::Write;
 use std::time::Duration;
 
+use fencepost_engine::comparison::Avoided;
 use fencepost_engine::fair::Stall;
 use fencepost_engine::program;
 use fencepost_fixtures::program::escape_markdown;
@@ -11,7 +12,7 @@ use fencepost_run::junit::{self, Status, Suite};
 use serde_json::{Value, json};
 
 use super::baseline::{Effect, Presence};
-use super::costs::Cost;
+use super::equal_events::Cost;
 use super::{Entry, HuntResult, Label, conclusion};
 use crate::cause::{Case, Cause, Length, rejected_in};
 use crate::check::verdict::Answer;
@@ -20,6 +21,9 @@ use crate::render::check::scope::{self, assumptions};
 use crate::render::steps::counted;
 use crate::render::text::{aligned, covered, hanging, numbered, paragraph};
 use crate::route::inflected;
+
+/// The row of a fixed violation continues with the larger bounds that lack it too.
+const BUDGETS_PER_ROW: usize = 2;
 
 pub(crate) fn text(outcome: &HuntResult, verbose: bool) -> String {
     let length = match outcome.effort {
@@ -54,7 +58,7 @@ pub(crate) fn result(outcomes: &[HuntResult]) -> String {
 /// The number of bugs on which the change has this effect.
 fn count(outcome: &HuntResult, effect: Effect) -> usize {
     let all = outcome.entries.iter().chain(&outcome.fixed);
-    let costs = usize::from(effect == Effect::Added && outcome.cost.is_some());
+    let costs = outcome.costs.iter().filter(|cost| effect == Effect::Added && cost.is_added()).count();
     let all = all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none());
     // Several causes can belong to one finding, which the change then fixes once.
     let name =
@@ -73,6 +77,16 @@ fn with_noun(count: usize, noun: &str) -> String {
     format!("{count} {}", inflected(noun, count != 1))
 }
 
+/// Completes "this fixes 1 bug".
+fn harm(outcome: &HuntResult) -> String {
+    match (count(outcome, Effect::Added), outcome.undecided().count()) {
+        (0, 0) if outcome.is_undecided() => ", but nothing could be compared".to_owned(),
+        (0, 0) => ", with no added harm found".to_owned(),
+        (0, undecided) => format!(", and may add {undecided}"),
+        (added, _) => format!(" and adds {added}"),
+    }
+}
+
 fn headline(outcome: &HuntResult) -> String {
     let (variant, [known, unknown, permitted]) = (&outcome.variant, kinds(outcome));
     let [fixed, added] = [Effect::Fixed, Effect::Added].map(|effect| count(outcome, effect));
@@ -82,7 +96,7 @@ fn headline(outcome: &HuntResult) -> String {
         (true, true) => {
             format!("Against {variant}, this adds {} so far, but the hunt ended early.", with_noun(added, "bug(s)"))
         }
-        (true, false) => format!("Against {variant}, this fixes {} and adds {added}.", with_noun(fixed, "bug(s)")),
+        (true, false) => format!("Against {variant}, this fixes {}{}.", with_noun(fixed, "bug(s)"), harm(outcome)),
     };
     if permitted == 0 {
         sentence
@@ -98,7 +112,11 @@ fn totals(outcome: &HuntResult) -> String {
     if outcome.is_changed {
         let effects = [Effect::Fixed, Effect::Added, Effect::Unchanged, Effect::Undecided].into_iter();
         let effects = effects.filter(|effect| *effect != Effect::Undecided || count(outcome, *effect) > 0);
-        parts = effects.map(|effect| format!("{} {effect}", count(outcome, effect))).collect();
+        let part = |effect| match (effect, count(outcome, effect)) {
+            (Effect::Added, 0) if outcome.cut.is_none() && !outcome.is_undecided() => "no added harm found".to_owned(),
+            (_, count) => format!("{count} {effect}"),
+        };
+        parts = effects.map(part).collect();
     }
     parts.extend((permitted > 0).then(|| format!("{permitted} permitted")));
     let failing = || outcome.entries.iter().filter(|entry| outcome.fails(entry));
@@ -108,7 +126,18 @@ fn totals(outcome: &HuntResult) -> String {
         _ if failing().any(|entry| outcome.refuses(entry)) => {
             ". The file is unconditional, so it refuses a loss that its settings permit.".to_owned()
         }
-        _ if outcome.cost.is_some() || failing().any(Entry::is_added) || failing().next().is_none() => String::new(),
+        _ if outcome.is_undecided() && !outcome.has_new_harm() => {
+            let limit = if outcome.effort.is_some() { "--effort" } else { "--time-limit" };
+            let what = if outcome.undecided().next().is_some() {
+                "A counterexample that only the change has is undecided"
+            } else {
+                "No bounds were small enough to compare equal events"
+            };
+            format!(". {what}. Raise {limit}.")
+        }
+        _ if outcome.costs.iter().any(Cost::fails) || failing().any(Entry::is_added) || failing().next().is_none() => {
+            String::new()
+        }
         _ if !failing().any(Entry::is_new) => ". To accept known causes, add --fail-on new.".to_owned(),
         _ if outcome.is_changed => ". A violation has no known cause.".to_owned(),
         _ => String::new(),
@@ -144,31 +173,86 @@ fn is_notable(outcome: &HuntResult, entry: &Entry) -> bool {
 fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     let (shown, hidden): (Vec<_>, Vec<_>) = outcome.entries.iter().partition(|entry| is_shown(entry));
     let mut rows = vec![["", "", &outcome.variant, "with the change"].map(str::to_owned).to_vec()];
-    rows.extend(outcome.fixed.iter().filter_map(|entry| cells(entry, true)));
-    let cost = |_| ["added", "a cost", "PASS", "FAIL"].map(str::to_owned).to_vec();
-    rows.extend(outcome.cost.iter().map(cost));
+    for entry in &outcome.fixed {
+        rows.extend(cells(entry, true));
+        for (index, budgets) in raised_budgets(entry).chunks(BUDGETS_PER_ROW).enumerate() {
+            let lead = if index == 0 { "also with" } else { "or" };
+            rows.push(["", "", "", &format!("  {lead} {}", budgets.join(" or "))].map(str::to_owned).to_vec());
+        }
+    }
+    let cost = |cost: &Cost| ["added", cost.name(), "PASS", "FAIL"].map(str::to_owned).to_vec();
+    rows.extend(outcome.costs.iter().filter(|cost| cost.is_added()).map(cost));
     rows.extend(shown.iter().filter_map(|entry| cells(entry, false)));
     let others = format!("{} (--verbose)", with_noun(hidden.len(), "known cause(s)"));
     rows.extend((!hidden.is_empty()).then(|| vec![Effect::Unchanged.to_string(), others]));
     let mut out = if outcome.is_changed && rows.len() > 1 { format!("\n{}", aligned(&rows)) } else { String::new() };
-    out.extend(outcome.cost.iter().map(told).map(|(title, details)| format!("\nFAIL  {title}\n{details}")));
+    for cost in outcome.costs.iter().filter(|cost| cost.is_added()) {
+        let word = if cost.fails() { "FAIL  " } else { "KNOWN " };
+        let _ = write!(out, "\n{word}{}\n{}", cost_title(cost), cost_details(outcome, cost));
+    }
     for entry in shown {
-        let word = if outcome.fails(entry) { "FAIL  " } else { "KNOWN " };
+        let word = if outcome.fails(entry) {
+            "FAIL  "
+        } else if entry.is_undecided() && !entry.is_expected {
+            "ERROR "
+        } else {
+            "KNOWN "
+        };
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
     }
     for entry in &outcome.fixed {
         let word = if entry.effect() == Some(Effect::Fixed) { "PASS  " } else { "SKIP  " };
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
     }
+    for cost in outcome.costs.iter().filter(|cost| !cost.is_added()) {
+        let _ = write!(out, "\n{}\n{}", cost_title(cost), cost_details(outcome, cost));
+    }
     out
 }
 
-/// A cost's title, and its events.
-fn told(Cost { configuration, harmful }: &Cost) -> (String, String) {
-    let harm = harmful.harm.to_string().replace("the release", "the baseline");
-    let why = paragraph("The baseline avoids that after the same events, in every order of its own steps.");
-    let details = format!("{}{why}  {} explore {configuration}\n", numbered(&harmful.events), program());
-    (format!("Added: the design {harm}, {}", harmful.timing), details)
+fn cost_title(cost: &Cost) -> String {
+    let lead = match (cost.is_accepted, cost.is_added()) {
+        (true, _) => "Accepted by the file",
+        (false, true) => "Added",
+        (false, false) => "Also differs",
+    };
+    format!("{lead}: the design {}, {}", cost.harmful.harm, cost.harmful.avoided)
+}
+
+/// A cost's events, and the command that shows all its steps.
+fn cost_details(outcome: &HuntResult, cost: &Cost) -> String {
+    let mut text = format!("That happens in no order of the steps of {} after the same events.", outcome.variant);
+    if cost.fails() {
+        let _ =
+            write!(text, " A file accepts it with `expect: {{accepted: [{} because {}]}}`.", cost.name(), cost.cause);
+    }
+    format!("{}{}  {}\n", numbered(&cost.harmful.events), paragraph(&text), cost_command(cost))
+}
+
+fn cost_command(cost: &Cost) -> String {
+    format!("{} show {} --path {}", program(), cost.configuration, cost.harmful.path)
+}
+
+fn cost_json(cost: &Cost) -> Value {
+    json!({
+        "configuration": cost.configuration,
+        "other_configuration": cost.other_configuration,
+        "harm": cost_title(cost),
+        "name": cost.name(),
+        "cause": cost.cause,
+        "events": cost.harmful.events,
+        "path": cost.harmful.path.to_string(),
+        "command": cost_command(cost),
+        "as_expected": !cost.fails(),
+    })
+}
+
+/// For a fixed violation, each larger bound in which a whole search has not found its cause either.
+fn raised_budgets(entry: &Entry) -> &[String] {
+    match entry.compared.as_ref().map(|compared| &compared.presence) {
+        Some(Presence::Absent { raised }) => raised,
+        _ => &[],
+    }
 }
 
 /// An entry's row: the effect, its name, and its result without and with the change.
@@ -176,11 +260,17 @@ fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
     let (compared, fails) = (entry.compared.as_ref()?, |case: &Case| format!("FAIL, {}", counted(case.path.steps())));
     let other = match &compared.presence {
         Presence::Same(case) => fails(case),
-        Presence::Elsewhere { .. } => "FAIL, other bounds".to_owned(),
-        Presence::Absent => "PASS".to_owned(),
+        Presence::Elsewhere(_) => "FAIL, other bounds".to_owned(),
+        Presence::Avoided { harmful, .. } if harmful.avoided != Avoided::InTheBounds => "PASS, same events".to_owned(),
+        Presence::Absent { .. } | Presence::Avoided { .. } => "PASS".to_owned(),
         Presence::NotFound(_) | Presence::Undecided(_) => "not found".to_owned(),
     };
-    let name = entry.diagnosis.label().unwrap_or_else(|| entry.diagnosis.property.to_owned());
+    let property = entry.case.property_name();
+    let name = match entry.diagnosis.label() {
+        // The name of such a limit is only the start of its description.
+        Some(label) if label.starts_with("limit-") => format!("{property} (a known limit)"),
+        label => label.unwrap_or_else(|| property.to_owned()),
+    };
     let [without, with] = if is_of_baseline { [fails(&entry.case), other] } else { [other, fails(&entry.case)] };
     let is_permitted = compared.effect == Effect::Added && !entry.is_added();
     Some(vec![if is_permitted { "permitted".to_owned() } else { compared.effect.to_string() }, name, without, with])
@@ -218,20 +308,30 @@ fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
     let Some(compared) = &entry.compared else { return String::new() };
     let is_of_baseline = outcome.fixed.iter().any(|one| std::ptr::eq(one, entry));
     let there = if is_of_baseline { "With the change".to_owned() } else { format!("In {}", outcome.variant) };
-    let parting = compared.parting.iter().map(|(step, how)| format!("The designs part at step {step}. {how}"));
-    let mut sentences: Vec<_> = parting.collect();
+    // The steps of a known bug already say where they differ from those with its fix.
+    let is_explained = entry.counterexample.is_some() && entry.diagnosis.known().is_some() && !compared.is_sooner;
+    let parting = compared.parting.iter().filter(|_| !is_explained);
+    let mut sentences: Vec<_> = parting.map(|(step, how)| format!("The designs part at step {step}. {how}")).collect();
     sentences.extend(match &compared.presence {
-        Presence::Elsewhere { is_earlier: true, .. } => {
-            Some(format!("{there}, only other bounds have the same cause, so the change reaches it earlier."))
-        }
-        Presence::Elsewhere { .. } => {
-            Some(format!("{there}, other bounds have the same cause, and the search of these was undecided."))
+        Presence::Elsewhere(_) => Some(format!("{there}, only other settings or bounds have the same cause.")),
+        Presence::Avoided { harmful, .. } => {
+            let what = if entry.loses() { "nothing is lost" } else { "the property holds" };
+            Some(match harmful.avoided {
+                Avoided::InTheBounds => format!("{there}, the property holds in every state of these bounds."),
+                Avoided::AfterTheEvents(timing) => {
+                    format!("{there}, {what} after the same events {timing}, in every order of the other steps.")
+                }
+            })
         }
         Presence::NotFound(why) | Presence::Undecided(why) => {
             Some(format!("{there}, these steps do not violate the property, but the experiment is undecided: {why}."))
         }
-        Presence::Same(_) | Presence::Absent => None,
+        Presence::Same(_) | Presence::Absent { .. } => None,
     });
+    if compared.is_sooner {
+        sentences
+            .push("The baseline has this bug only after other events, so the change reaches it sooner.".to_owned());
+    }
     let property = entry.diagnosis.property;
     let left = outcome.entries.iter().filter(|other| is_of_baseline && other.properties.contains(&property)).count();
     sentences.extend(
@@ -314,9 +414,8 @@ pub(crate) fn json(outcomes: &[HuntResult]) -> String {
             "summary": headline(outcome),
             "baseline": outcome.is_changed.then_some(&outcome.variant),
             "fixed": outcome.fixed.iter().map(|entry| verdict(entry, false)).collect::<Vec<_>>(),
-            "cost": outcome.cost.as_ref().map(|cost| {
-                json!({"configuration": cost.configuration, "harm": told(cost).0, "events": cost.harmful.events})
-            }),
+            "cost": outcome.costs.iter().find(|cost| cost.is_added()).map(cost_json),
+            "costs": outcome.costs.iter().map(cost_json).collect::<Vec<_>>(),
             "coverage": outcome.coverage,
             "warnings": outcome.coverage.warnings,
             "cut": outcome.cut.is_some(),
@@ -357,8 +456,9 @@ fn suite(outcome: &HuntResult) -> Suite {
         let status = if outcome.fails(entry) { Status::Failed } else { Status::Skipped };
         cases.push(junit::Case::new(entry.name(), status).because(title(entry), details(outcome, entry)));
     }
-    for (title, details) in outcome.cost.iter().map(told) {
-        cases.push(junit::Case::new("cost", Status::Failed).because(title, details));
+    for cost in outcome.costs.iter().filter(|cost| cost.is_added()) {
+        let status = if cost.fails() { Status::Failed } else { Status::Skipped };
+        cases.push(junit::Case::new(cost.name(), status).because(cost_title(cost), cost_details(outcome, cost)));
     }
     for entry in &outcome.fixed {
         let status = if entry.effect() == Some(Effect::Fixed) { Status::Passed } else { Status::Skipped };
@@ -387,6 +487,7 @@ pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
         0 if entries().all(|entry| entry.cause().permitted().is_some()) => "only losses that the settings permit",
         0 => "no new cause found",
         2 => "FAILED, nothing was tested",
+        4 if outcomes.iter().all(|outcome| outcome.cut.is_none()) => "FAILED, undecided",
         4 => "FAILED, cut short",
         _ => "FAILED",
     };
@@ -442,7 +543,8 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "change": entry.effect(),
         "other_configuration": entry.compared.as_ref().and_then(|one| Some(one.other.as_ref()?.instance.name())),
         "parts_at": entry.compared.as_ref().and_then(|one| Some(one.parting.as_ref()?.0)),
-        "reached_earlier": entry.compared.as_ref().is_some_and(|one| matches!(one.presence, Presence::Elsewhere { is_earlier: true, .. })),
+        "raised_budgets": raised_budgets(entry),
+        "reached_earlier": entry.compared.as_ref().is_some_and(|one| one.is_sooner),
         "new": entry.is_new() && entry.effect() != Some(Effect::Fixed),
         "expected_by_file": entry.is_expected,
         "regression": entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,

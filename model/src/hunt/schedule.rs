@@ -103,7 +103,7 @@ impl Hunt<'_> {
                 schedule.finish(&oldest);
             }
             if self.options.effort.is_some() && self.limits.stopped() == Some(StopReason::Time) {
-                self.cut_short(format!("{} before the effort was spent; raise --time-limit", StopReason::Time));
+                self.out_of_time();
             }
             self.limits.interrupted.store(true, Ordering::Relaxed);
             self.work().spent = replaying + schedule.spent.iter().sum();

@@ -17,7 +17,7 @@ use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 
 use super::Hunt;
-use super::baseline::{Compared, Effect};
+use super::baseline::{Compared, Effect, Presence};
 use super::plan::Change;
 use crate::cause::{Case, Cause, Diagnosis, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::bugs_of_model;
@@ -94,6 +94,24 @@ impl Entry {
 
     pub(crate) fn effect(&self) -> Option<Effect> {
         self.compared.as_ref().map(|compared| compared.effect)
+    }
+
+    /// A comparison can bring the steps that show the harm.
+    pub(super) fn set_comparison(&mut self, compared: Compared) {
+        if let Presence::Avoided { witness, .. } = &compared.presence {
+            self.case = witness.clone();
+        }
+        self.compared = Some(compared);
+    }
+
+    /// True if its steps lose a record that the baseline keeps after the same events.
+    pub(crate) fn loses(&self) -> bool {
+        self.compared.as_ref().is_some_and(Compared::loses)
+    }
+
+    /// True for a violation of the design that its baseline may lack.
+    pub(super) fn is_undecided(&self) -> bool {
+        self.effect() == Some(Effect::Undecided) && self.cause().permitted().is_none()
     }
 
     /// True if the change adds the violation. A loss that a setting permits is no bug.
@@ -350,7 +368,8 @@ impl Hunt<'_> {
             return;
         }
         if let Some(added) = self.beyond_baseline(&case).and_then(|own| self.added(&own, Care::Brief)) {
-            return self.record_added(added, Care::Brief);
+            self.record_added(added, Care::Brief);
+            return;
         }
         if about == Some(&guessed) {
             self.record(self.entry(guess, case, &[], Care::Brief));
@@ -439,17 +458,31 @@ impl Hunt<'_> {
 
     /// Enters a violation that the baseline does not have, or a smaller one that it does not have either.
     fn record_added(&self, (cause, case, compared): (Cause, Case, Compared), care: Care) {
-        let smaller = self.entry(cause.clone(), case.clone(), &[], care).case;
-        // The smaller one can be a known cause that the change only reaches a step earlier.
-        let case = if self.is_added(&smaller) { smaller } else { case };
-        self.record(Entry { compared: Some(compared), ..Entry::new(cause, case) });
+        let mut entry = Entry::new(cause.clone(), case);
+        entry.set_comparison(compared);
+        if entry.effect() == Some(Effect::Added) {
+            let smaller = self.entry(cause, entry.case.clone(), &[], care).case;
+            if let Some(compared) = self.if_added(&smaller) {
+                entry = Entry::new(entry.cause().clone(), smaller);
+                entry.set_comparison(compared);
+            }
+        }
+        self.record(entry);
     }
 
     pub(super) fn record(&self, entry: Entry) {
         let (mut found, name) = (self.found(), entry.name());
         found.note(entry.cause(), &entry.case);
         let rank = |entry: &Entry| {
-            (entry.needs_fixes, !entry.is_added(), !entry.is_new(), !self.wants_property_of(&entry.case), entry.harm())
+            let effect = (!entry.is_added(), !entry.is_undecided(), !entry.is_new());
+            (
+                entry.needs_fixes,
+                effect,
+                !self.wants_property_of(&entry.case),
+                entry.harm().1,
+                !entry.loses(),
+                entry.harm(),
+            )
         };
         if found.entry(&name).is_some_and(|known| rank(known) <= rank(&entry)) {
             return;

@@ -41,8 +41,13 @@ impl Hunt<'_> {
             let own = own.instance.with_walks(String::new(), walks);
             own.differs_from(self.diagnoser.registry.configure(&other).ok()?.instance.as_ref(), &limits).ok()
         };
+        let all: Vec<_> = fixed.chain(drawn).chain(stored).collect();
+        // A second hunt of the design tests the rule with these events.
+        let further = Change(self.options.further_events.clone());
+        let with_further = all.iter().filter(|_| !further.0.is_empty());
+        let with_further = with_further.map(|(bounds, walks)| (bounds.clone().with(&further), *walks));
         outcome.fixed.iter().any(|entry| self.needs_the_rule(entry, without) == Some(true))
-            || fixed.chain(drawn).chain(stored).any(|one| differs(one) == Some(true))
+            || all.iter().cloned().chain(with_further).any(|one| differs(one) == Some(true))
     }
 
     /// True if the steps of the baseline's violation are harmless only with the rule. A long path can lie beyond the

@@ -23,7 +23,8 @@ use self::copies::{Version, is_outdated, repeats_a_bug};
 pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
-use crate::check::own::{Expected, ExpectedVerdict};
+use crate::check::own::{Accepted, Expected, ExpectedVerdict};
+use crate::hunt::COST_NAMES;
 use crate::route::question_named;
 use crate::story::{Story, Timing, Written};
 
@@ -234,6 +235,12 @@ impl ConfigFile {
                 expected.untested = keys.filter(|key| !key.is_empty()).map(str::to_owned).collect();
                 continue;
             }
+            if key == "accepted" {
+                for pair in value.trim_matches(['[', ']']).split(',').map(str::trim).filter(|pair| !pair.is_empty()) {
+                    expected.accepted.extend(accepted(pair, config, registry)?);
+                }
+                continue;
+            }
             if key == "consumer" {
                 if self.steps.is_none() || config.model() != "consumer" {
                     return Err(QuestionError::Invalid(
@@ -269,6 +276,27 @@ impl ConfigFile {
         }
         Ok(expected)
     }
+}
+
+/// Reads `HARM because CAUSE`. One name can select several causes.
+fn accepted(pair: &str, config: &ResolvedConfig, registry: &Registry) -> Result<Vec<Accepted>, QuestionError> {
+    let words: Vec<_> = pair.split_whitespace().collect();
+    let (harm, cause) = match words[..] {
+        [harm, because, cause] if because.eq_ignore_ascii_case("because") => (harm, cause),
+        _ => return Err(QuestionError::Invalid(format!("expect.accepted: `{pair}` is not `HARM because CAUSE`"))),
+    };
+    let harm = if let Some(name) = COST_NAMES.iter().find(|name| name.eq_ignore_ascii_case(harm)) {
+        name
+    } else {
+        let others = COST_NAMES.join(", ");
+        let unknown = |error| QuestionError::Invalid(format!("expect.accepted: {error}\nThe other harms are {others}"));
+        let instance = &config.instance;
+        instance.property_name(instance.properties()[instance.find_property(harm).map_err(unknown)?].id)
+    };
+    Ok(causes::resolve(cause, config, registry)?
+        .into_iter()
+        .map(|cause| Accepted { harm: harm.to_owned(), cause })
+        .collect())
 }
 
 pub(crate) fn property_advice(protocol: &str) -> String {

@@ -135,6 +135,10 @@ fn expectations(ResolvedConfig { instance, .. }: &ResolvedConfig, expected: &Exp
     if !expected.untested.is_empty() {
         let _ = writeln!(out, "  untested: [{}]", expected.untested.join(", "));
     }
+    if !expected.accepted.is_empty() {
+        let pairs: Vec<_> = expected.accepted.iter().map(|one| format!("{} because {}", one.harm, one.cause)).collect();
+        let _ = writeln!(out, "  accepted: [{}]", pairs.join(", "));
+    }
     if let Some(states) = expected.states {
         let _ = writeln!(out, "  states: {states}");
     }

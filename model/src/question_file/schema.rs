@@ -43,13 +43,14 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
         let counts = ["states", "impossible"].map(|key| (key.to_owned(), count.clone()));
         let stuck = (config.model() == "consumer").then(|| ("consumer".to_owned(), json!({"const": "stuck"})));
-        let untested = ("untested".to_owned(), json!({"type": "array", "items": {"type": "string"}}));
+        let lists =
+            ["untested", "accepted"].map(|key| (key.to_owned(), json!({"type": "array", "items": {"type": "string"}})));
         protocols.push(json!({"title": config.protocol, "properties": {
             "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(instance.name()).protocol)},
             "set": mapping(key_schemas(&config.bounds)),
             "rules": rules,
             "steps": vocabulary.map_or(json!(false), Vocabulary::schema),
-            "expect": mapping(verdicts.chain(counts).chain(stuck).chain([untested]).collect()),
+            "expect": mapping(verdicts.chain(counts).chain(stuck).chain(lists).collect()),
         }}));
     }
     Ok(json!({

@@ -7,7 +7,7 @@ use indexmap::IndexSet;
 
 use crate::cause::{Case, Diagnosis, Length};
 use crate::check::causes::Causes;
-use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
+use crate::check::own::{Accepted, Expected, ExpectedVerdict, OwnCheck};
 use crate::matrix::Matrix;
 use crate::story::Story;
 use crate::terminal::warn;
@@ -16,10 +16,17 @@ use crate::terminal::warn;
 const MOST_STATES: u64 = 1_000_000;
 
 /// A file keeps its expectations. A built-in configuration expects those violations of its row that have known causes.
-/// Also returns the names of all causes that were found for those, even if the file cannot have them.
-pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<String>) {
+/// Also returns each of those properties with all causes that were found for it, even if the file cannot have them.
+pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<Accepted>) {
     let (instance, mut expected) = (check.config.instance.as_ref(), check.expected.clone());
-    let mut all: Vec<_> = expected.causes.values().flatten().cloned().collect();
+    let pair = |index: usize, cause: String| Accepted {
+        harm: instance.property_name(instance.properties()[index].id).to_owned(),
+        cause,
+    };
+    let mut all = expected.accepted.clone();
+    for (index, causes) in &expected.causes {
+        all.extend(causes.iter().map(|cause| pair(*index, cause.clone())));
+    }
     let Ok(question) = Question::parse(instance.name()) else { return (expected, all) };
     let diagnoser = Story::diagnoser(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
@@ -40,7 +47,7 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
         let is_named = !found.is_empty() && found.iter().all(|(one, violation)| has_name(one, violation));
         let names: Option<IndexSet<_>> = found.iter().map(|(one, _)| one.name_in_file()).collect();
         if is_named {
-            all.extend(found.iter().map(|(one, _)| one.name_in_file().unwrap_or_else(|| one.name())));
+            all.extend(found.iter().map(|(one, _)| pair(index, one.name_in_file().unwrap_or_else(|| one.name()))));
             expected.verdicts.entry(index).or_insert(ExpectedVerdict::Fails);
         }
         let title = instance.property_title(property.id);

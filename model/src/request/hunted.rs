@@ -14,7 +14,7 @@ use super::advice;
 use super::expectations::with_causes;
 use super::overrides::{Overrides, refuse_unsafe_fixes, warn_of_idle_rules};
 use super::wording::own_rules;
-use crate::check::own::OwnCheck;
+use crate::check::own::{Accepted, OwnCheck};
 use crate::error::CliError;
 use crate::hunt::{Label, more_events};
 use crate::question_file::CHANGES;
@@ -28,12 +28,14 @@ pub(crate) struct Hunted {
     pub(crate) label: Label,
     /// Its bounds are the pins.
     pub(crate) question: Question,
-    /// The causes that its files expect.
-    pub(crate) expected: Vec<String>,
+    /// The harms that its files expect or accept.
+    pub(crate) accepted: Vec<Accepted>,
     /// True if one of its files is unconditional, and so refuses the losses that its own settings permit.
     pub(crate) refuses_losses: bool,
     /// The keys that need have no effect: those that its files list, and those that the user has not set.
     pub(crate) untested: Vec<String>,
+    /// The pins with which a second hunt of the design follows.
+    pub(crate) further_events: Vec<(String, String)>,
 }
 
 impl Hunted {
@@ -64,7 +66,7 @@ impl Hunted {
             if first.label.name != hunted.label.name {
                 first.label.ignored.push(format!("{} has the same design.", hunted.label.name));
                 first.label.ignored.extend(hunted.label.ignored);
-                first.expected.extend(hunted.expected);
+                first.accepted.extend(hunted.accepted);
                 first.untested.extend(hunted.untested);
                 first.refuses_losses |= hunted.refuses_losses;
             }
@@ -97,9 +99,10 @@ impl Hunted {
         Ok(Self {
             label: Label::of(design),
             question,
-            expected: Vec::new(),
+            accepted: Vec::new(),
             refuses_losses: false,
             untested: Vec::new(),
+            further_events: Vec::new(),
         })
     }
 
@@ -114,8 +117,8 @@ impl Hunted {
         hunted.label.name = file.iter().map(|file| printable(&file.display().to_string())).collect();
         hunted.question.bounds.extend(settings);
         hunted.question.rules.clone_from(&given.rules);
-        hunted.expected = with_causes(check, registry, &Limits::default()).1;
-        hunted.untested.clone_from(&check.expected.untested);
+        hunted.accepted = with_causes(check, registry, &Limits::default()).1;
+        hunted.untested = check.untested_in_a_hunt(registry);
         hunted.refuses_losses = given.unconditional;
 
         let start = registry.configure(&Question { base: given.base.clone(), ..Question::default() })?;
@@ -186,7 +189,7 @@ impl Hunted {
     }
 
     /// The same design with the events that are otherwise off, unless its own keys decide those. Returns `None` if there are none.
-    pub(crate) fn with_more_events(&self, registry: &Registry) -> Result<Option<Self>, CliError> {
+    pub(crate) fn with_more_events(&mut self, registry: &Registry) -> Result<Option<Self>, CliError> {
         let general = self.general(registry)?;
         let (mut events, pins) = (more_events(general.protocol), self.pins(&general));
         events.retain(|(key, _)| pins.iter().all(|(pinned, _)| pinned != key));
@@ -204,7 +207,8 @@ impl Hunted {
         more.untested =
             [&self.question.rules, &pins, &events].into_iter().flatten().map(|(key, _)| key.clone()).collect();
         more.question.bounds.extend_from_slice(&events);
-        Ok((!events.is_empty()).then_some(more))
+        self.further_events = events;
+        Ok((!self.further_events.is_empty()).then_some(more))
     }
 }
 

@@ -271,10 +271,10 @@ fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
 }
 
 #[test]
-fn a_fix_adds_a_limit_only_if_the_pins_keep_the_baseline_from_it() {
+fn a_fix_adds_a_limit_that_it_reaches_sooner() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
     let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 1 --fail-on new";
-    expect(&Folder::new(), hunt, 0, &["fixes 1 bug and adds 0"]);
+    expect(&Folder::new(), hunt, 1, &["Added: Known limit: H", "sooner"]);
     let pins = "--set sessions=0 --set members=1 --set interval=false";
     expect(&Folder::new(), &format!("{hunt} {pins}"), 1, &["Added: Known limit: H6"]);
 }

@@ -40,8 +40,95 @@ fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
     let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}");
     let text = words(&expect(&folder, &hunt, 0, &[]));
     let skipped = folder.report()["coverage"]["costs_not_compared"].as_array().expect("a list").len();
-    assert!(skipped > 1 && text.contains(&format!("the change's costs in {skipped} larger configurations")), "{text}");
-    assert!(read(&folder, "j").contains("Too large to compare the costs:"));
+    assert!(skipped > 1 && text.contains(&format!("equal events in {skipped} larger configurations")), "{text}");
+    assert!(read(&folder, "j").contains("Too large to compare equal events"));
+}
+
+/// Kafka has `resent-proposal` too, but keeps the record after these events.
+#[test]
+fn a_loss_with_the_name_of_a_known_bug_is_added() {
+    let folder = Folder::new();
+    let hunt = format!("hunt replication/4.4 --rule watermark_check=at-once {HUNT}");
+    let text = words(&expect(&folder, &hunt, 1, &["Added: Known finding resent-proposal"]));
+    assert!(text.contains("nothing is lost after the same events") && text.contains("reaches it sooner"), "{text}");
+    let report = folder.report();
+    let added = report["verdicts"].as_array().expect("a list").iter().find(|one| one["change"] == "added");
+    let added = added.expect("an added violation");
+    assert!(added["name"] == "no-acked-record-lost" && added["reached_earlier"] == true, "{added}");
+}
+
+/// The search of these bounds is too large, and Kafka has the same known limit in others.
+#[test]
+fn a_counterexample_that_only_the_change_has_is_decided_on_its_own_events() {
+    let hunt = format!("hunt consumer/4.4 --rule confirmation=end-offset-and-epoch {HUNT}");
+    let text = words(&expect(&Folder::new(), &hunt, 1, &["Added: Known limit", "no-false-truncation"]));
+    assert!(text.contains("holds after the same events") && !text.contains("loses a record"), "{text}");
+}
+
+#[test]
+fn a_larger_replication_factor_hides_no_loss() {
+    for change in [
+        "--rule last_member_is_remembered=true --set replication.factor=3",
+        "--rule election_completes_reassignment=true --set brokers=3 --set replicas=3",
+    ] {
+        expect(&Folder::new(), &format!("hunt controller/4.4 {change} {HUNT} --until new"), 1, &["loses a record"]);
+    }
+}
+
+/// With this rule, the steps of `stale-future-replica` need one more write.
+#[test]
+fn a_bug_that_needs_one_more_event_is_not_fixed() {
+    let folder = Folder::new();
+    expect(&folder, &format!("hunt replication/4.4 --rule epoch_mark=first-append {HUNT}"), 1, &[]);
+    let report = folder.report();
+    let fixed = report["fixed"].as_array().expect("a list");
+    assert!(fixed.iter().all(|one| one["cause"] != "stale-future-replica" || one["change"] != "fixed"), "{fixed:#?}");
+}
+
+#[test]
+fn a_pure_improvement_passes_by_default_and_names_the_larger_bounds() {
+    let (folder, hunt) = (Folder::new(), "hunt gaps/4.4 --rule checkpoints_log_start=true --effort 1 --json r.json");
+    expect(&folder, hunt, 0, &["fixes 1 bug, with no added harm found", "also with ", "equal events in"]);
+    assert!(folder.report()["fixed"][0]["raised_budgets"].as_array().is_some_and(|all| !all.is_empty()));
+    expect(&folder, &format!("{hunt} --fail-on any"), 1, &["To accept known causes"]);
+}
+
+fn write_question(folder: &Folder, text: &str) {
+    std::fs::write(folder.0.path().join("q.yaml"), text).expect("written");
+}
+
+#[test]
+fn a_file_accepts_a_harm_only_with_its_cause() {
+    let folder = Folder::new();
+    let design = "configuration: controller/4.4/general\nrules: {deletion_waits_for_fenced: true}\n";
+    for (accepted, code, words) in [
+        ("no-deletion-response because rule-deletion_waits_for_fenced", 0, "Accepted by the file"),
+        ("no-deletion-response because rule-elr_drains", 1, "Added: "),
+        ("no-leader because rule-deletion_waits_for_fenced", 1, "Added: "),
+        ("no-deletion-response", 2, "is not `HARM because CAUSE`"),
+        ("no-reply because rule-elr_drains", 2, "The other harms are record-lost"),
+    ] {
+        write_question(&folder, &format!("{design}expect: {{accepted: [{accepted}]}}"));
+        expect(&folder, "hunt q.yaml --effort 1 --until new", code, &[words]);
+    }
+}
+
+#[test]
+fn an_expected_stall_does_not_accept_the_other_harms_of_its_cause() {
+    let folder = Folder::new();
+    let design = "configuration: replication/4.4/fast-fail-over\nrules: {request_epoch: none}\n";
+    write_question(&folder, &format!("{design}expect: {{truncation-ends: fails because rule-request_epoch}}"));
+    expect(&folder, "hunt q.yaml --effort 1 --until new", 1, &["isr-has-committed"]);
+}
+
+/// The rule acts only after an unclean election.
+#[test]
+fn a_rule_that_a_file_leaves_untested_must_act_in_one_of_its_hunts() {
+    let folder = Folder::new();
+    let design = "configuration: tiering/4.4/general\nrules: {reads_within_epochs: true}\n";
+    write_question(&folder, &format!("{design}expect: {{untested: [reads_within_epochs]}}"));
+    expect(&folder, "hunt q.yaml --effort 1", 2, &["took no effect"]);
+    expect(&folder, "hunt q.yaml --effort 1 --more-events", 0, &[]);
 }
 
 #[test]
@@ -63,13 +150,13 @@ fn a_spare_broker_hides_no_cost() {
 #[ignore = "runs in the regression run"]
 fn a_rule_that_fixes_a_long_counterexample_has_taken_effect() {
     let hunt = format!("hunt compaction/4.4 --rule offset_index=per-append {HUNT}");
-    expect(&Folder::new(), &hunt, 0, &["fixes 1 bug and adds 0", "follower-hides-abort"]);
+    expect(&Folder::new(), &hunt, 0, &["fixes 1 bug, with no added harm found", "follower-hides-abort"]);
 }
 
 #[test]
 fn a_cost_shows_in_a_larger_group_too() {
     let hunt = "hunt fencing/fixed --rule heartbeat_fields=all --set members=3 --effort 1 --fail-on new";
-    expect(&Folder::new(), hunt, 1, &["Added: the design violates group-epochs-monotonic"]);
+    expect(&Folder::new(), hunt, 1, &["Added: ", "group-epochs-monotonic"]);
 }
 
 /// With a follower, a known limit violates the same property in fewer steps.

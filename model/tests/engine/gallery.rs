@@ -53,7 +53,7 @@ fn every_question_has_its_own_pages_under_its_title() {
 #[test]
 fn a_hunts_fixed_and_added_violations_are_compared_with_the_other_design() {
     for (rule, key, lead, other) in [
-        ("unrevoked_exit=epoch-bumped", "fixed", "Fixed", "with"),
+        ("current_epoch=checked-while-behind", "fixed", "Fixed", "with"),
         ("commit_check=strict", "verdicts", "Added", "without"),
     ] {
         let folder = Folder::new();

@@ -75,9 +75,9 @@ fn a_known_limit_does_not_excuse_an_undone_fix_with_the_same_events() {
 
 /// On the finding's path, Kafka 3.0 keeps the tombstone, so only `clean-keys-unique` fails there.
 #[test]
-fn a_fix_is_not_blamed_for_a_finding_that_the_release_shows_by_another_property() {
+fn a_fix_is_blamed_for_a_finding_that_it_reaches_in_smaller_bounds() {
     let hunt = "hunt compaction/3.0 --rule KIP-534=applied --effort 1 --fail-on new --until stale-abort-entry";
-    expect(&Folder::new(), hunt, 0, &["Known finding stale-abort-entry"]);
+    expect(&Folder::new(), hunt, 1, &["Added: Known finding stale-abort-entry"]);
 }
 
 #[test]

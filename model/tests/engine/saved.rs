@@ -167,7 +167,7 @@ fn a_hunt_replaces_only_the_files_that_a_hunt_of_its_design_has_saved() {
     let hunt = "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save .";
     expect(&folder, hunt, 1, &["Saved ./replaced-record-2.yaml"]);
     let first = read(&folder, "replaced-record-2.yaml");
-    expect(&folder, &format!("{hunt} --set auto.offset.reset=earliest"), 1, &["Saved ./replaced-record-3.yaml"]);
+    expect(&folder, &format!("{hunt} --set auto.offset.reset=earliest"), 0, &["Saved ./replaced-record-3.yaml"]);
     assert_eq!((read(&folder, mine), read(&folder, "replaced-record-2.yaml")), ("mine".to_owned(), first));
     expect(&folder, hunt, 1, &["Saved ./replaced-record-2.yaml"]);
 }

@@ -1,10 +1,10 @@
 //! The rules that do harm, and planted bugs. The comparison must find each of them.
 
 use fencepost_bugs::Bug;
-use fencepost_engine::comparison::compare;
+use fencepost_engine::comparison::Harmful;
 
 use crate::rules::{patch_rule, rules_of};
-use crate::{compared, graph};
+use crate::{compared, graph, harms};
 
 fn entries() -> Vec<[String; 4]> {
     let text = std::fs::read_to_string("tests/fixes/harmful.txt").expect("the list exists");
@@ -22,20 +22,34 @@ pub(crate) fn has_a_cost(model: &str, rule: &str) -> bool {
     is_listed("harmful", model, rule) || is_listed("released", model, rule)
 }
 
+/// True if the list gives a reason for this harm of one of our fixes.
+pub(crate) fn is_recorded(model: &str, rule: &str, harmful: &Harmful) -> bool {
+    let harm = harmful.harm.to_string();
+    entries().iter().any(|[kind, name, own, start]| {
+        ["traded", "hunted"].contains(&kind.as_str())
+            && name.starts_with(model)
+            && own == rule
+            && harm.starts_with(start)
+    })
+}
+
 #[test]
 fn each_listed_change_does_its_harm() {
     let mut missed = Vec::new();
-    for [_, name, change, expected] in entries() {
+    for [_, name, change, expected] in entries().into_iter().filter(|[kind, ..]| kind != "hunted") {
         let result = match change.strip_prefix('+') {
             Some(mutant) => {
                 let (design, bounds) = name.rsplit_once('/').expect("a configuration");
-                compare(&graph(&name), &graph(&format!("{design}+{mutant}/{bounds}")))
+                harms(&graph(&name), &graph(&format!("{design}+{mutant}/{bounds}")))
             }
             None => compared(&name, &format!(":rule.{change}")),
         };
-        let found = result.map_or_else(|harm| harm.to_string(), |()| "is harmless".to_owned());
-        println!("{name} {change} {found}");
-        missed.extend((!found.starts_with(&expected)).then(|| format!("{name} with {change} {found}")));
+        let mut found: Vec<_> = result.iter().map(ToString::to_string).collect();
+        found.extend(result.is_empty().then(|| "is harmless".to_owned()));
+        println!("{name} {change} {found:#?}");
+        if !found.iter().any(|harm| harm.starts_with(&expected)) {
+            missed.push(format!("{name} with {change}: {}", found.join("\n  ")));
+        }
     }
     assert!(missed.is_empty(), "{}", missed.join("\n"));
 }
@@ -53,5 +67,5 @@ fn no_patch_and_no_fixed_variant_has_a_harmful_rule() {
 #[test]
 fn the_release_is_no_worse_than_itself() {
     let name = "controller/latest/general:brokers=2:replicas=2:down=B:settings=1:crashes=1:lossy=true";
-    assert_eq!(compared(name, "").map_err(|harm| harm.to_string()), Ok(()));
+    assert!(compared(name, "").is_empty());
 }

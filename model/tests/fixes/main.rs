@@ -5,29 +5,36 @@
 
 mod bounds;
 mod harmful;
+mod laws;
 mod rules;
 
 use std::sync::LazyLock;
 
-use fencepost_engine::comparison::{Graph, Harmful, compare};
+use fencepost_engine::comparison::{Graph, Harmful, Scope, compare};
+use fencepost_engine::limits::Limits;
 use fencepost_registry::Registry;
 
 use self::bounds::{Bounds, Size};
 use self::rules::Fix;
 
 /// A larger graph takes too much memory.
-const MOST_STATES: usize = 3_000_000;
+const MOST_STATES: u64 = 3_000_000;
 
 static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
 fn graph(name: &str) -> Graph {
     let instance = REGISTRY.resolve(name).unwrap_or_else(|error| panic!("{name}: {error}"));
-    instance.graph(MOST_STATES).unwrap_or_else(|| panic!("{name} is too large"))
+    let limits = Limits { states: Some(MOST_STATES), ..Limits::default() };
+    instance.graph(&Scope::whole(&limits)).unwrap_or_else(|_| panic!("{name} is too large"))
+}
+
+fn harms(baseline: &Graph, changed: &Graph) -> Vec<Harmful> {
+    compare(baseline, changed, &Limits::default()).harms
 }
 
 /// Compares a configuration with the same one under these changes, such as `:rule.elr_drains=true`.
-fn compared(name: &str, changes: &str) -> Result<(), Harmful> {
-    compare(&graph(name), &graph(&format!("{name}{changes}")))
+fn compared(name: &str, changes: &str) -> Vec<Harmful> {
+    harms(&graph(name), &graph(&format!("{name}{changes}")))
 }
 
 /// No fix may show a cost that is not listed. A fix must have an effect within the bounds that are listed for it, and the
@@ -48,8 +55,9 @@ fn check(model: &str, size: Size) {
             let patched = graph(&format!("{name}{}", fix.changes()));
             if patched != release {
                 *effects += 1;
-                failures
-                    .extend(compare(&release, &patched).err().map(|harm| format!("{name}{} {harm}", fix.changes())));
+                let harms =
+                    harms(&release, &patched).into_iter().filter(|harm| !harmful::is_recorded(model, &fix.rule, harm));
+                failures.extend(harms.map(|harm| format!("{name}{} {harm}", fix.changes())));
             }
         }
         let idle = only.as_ref().filter(|_| effects.iter().sum::<usize>() == before);

@@ -10,7 +10,7 @@ use crate::{Consumer, client, cluster, next, properties, words};
 use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::{Impact, Role, violates};
+use fencepost_engine::outcome::{Impact, Role};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::verbs::Verbs;
@@ -102,8 +102,8 @@ impl Protocol for Consumer {
     }
 
     /// A record that the consumer skips is lost to the application.
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        Impact::losing(violates(world, state, "P5-ALO"))
+    fn outcome(_: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(properties::has_skipped_record(state))
     }
 
     fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {

@@ -1,26 +1,51 @@
-//! Plays the same events with and without a fix, and finds where the fix is worse (`conformance/evidence/patches/README.md`).
+//! Plays the same events with and without a change, and finds where the change is worse (`docs/reference/hunts.md`).
 //!
-//! A fix changes which messages exist, so the two sides cannot take the same steps. They share only the *events*: faults,
-//! restarts and requests. Between two events, each side takes its own steps in every order. The fix does harm if it can
-//! reach a bad state that the release reaches under no order.
+//! A change decides which messages exist, so the two sides cannot take the same steps. They share only the *events*: faults,
+//! restarts and requests. Between two events, each side takes its own steps in every order. The change does harm if it can
+//! reach a bad state that its baseline reaches under no order.
+//!
+//! | module | subject |
+//! |---|---|
+//! | `graph` | the states of one side |
+//! | `build`, `walk` | the search that collects them |
+//! | `rest` | the states at rest |
+//! | `side` | the states of one side after a sequence of events |
+//! | `harm` | what makes one side worse than the other there |
+//! | `witness` | the steps that show a harm |
 
+mod build;
 mod graph;
+mod harm;
+mod rest;
 mod side;
 mod walk;
+mod witness;
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use foldhash::fast::RandomState;
 use indexmap::IndexMap;
-use strum::VariantArray;
 
+pub use self::build::Scope;
+pub(crate) use self::build::{Builder, Walker};
 pub use self::graph::Graph;
+pub(crate) use self::graph::Kind;
+use self::graph::{Edge, Node};
+pub use self::harm::Harm;
+use self::harm::{Failures, Sign};
 #[cfg(test)]
-pub(crate) use self::graph::at_rest;
-use self::side::{Phase, Side, Successors};
-pub(crate) use self::walk::graph_of;
-use super::outcome::Service;
+pub(crate) use self::rest::at_rest;
+use self::side::Side;
+pub(crate) use self::walk::{Reader, VIOLATIONS, graph_of};
+use super::effort;
+use super::flags::ones;
+use super::limits::{Limits, StopReason};
+use super::outcome::{Role, Service};
+use super::path::Indices;
 
-/// When an event can occur. A race in the release can hide a harm that needs none, so a fix must pass with both.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]
+/// When an event can occur. A race in the baseline can hide a harm that needs none, so a change must pass with both.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
 pub enum Timing {
     /// Only while the system is at rest.
     #[strum(serialize = "without a race")]
@@ -30,111 +55,149 @@ pub enum Timing {
     Any,
 }
 
-/// How a fix is worse than the release. All but the first count only while the release violates no property.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Harm {
-    #[error("loses a record that the release keeps")]
-    Loses,
-    #[error("ends without {0}")]
-    Lacks(Service),
-    #[error("refuses a request")]
-    Refuses,
-    #[error("violates {0}")]
-    Violates(&'static str),
+/// How far the baseline is known to avoid a harm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]
+pub enum Avoided {
+    /// In every order of its own steps between the same events.
+    #[strum(to_string = "{0}")]
+    AfterTheEvents(Timing),
+    /// In every state of the same bounds.
+    #[strum(serialize = "in bounds in which the baseline keeps it")]
+    InTheBounds,
 }
 
 /// A harm, with the fewest events that lead to it.
 #[derive(Clone, Debug, thiserror::Error)]
-#[error("{harm} {timing}, after these events: {}", events.join("; "))]
+#[error("{harm} {avoided}, after these events: {}", events.join("; "))]
 pub struct Harmful {
     pub harm: Harm,
-    pub timing: Timing,
+    pub avoided: Avoided,
     pub events: Vec<String>,
+    /// The shortest steps of the changed design that have those events and end in the harm.
+    pub path: Indices,
+    /// The properties that the path's last state violates within their conditions, and that the baseline keeps. One bit each.
+    pub violated: u64,
 }
 
-/// What can have gone wrong in the release so far.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
-struct Failures {
-    lost: u8,
-    has_violation: bool,
+/// The result of [`compare`].
+#[derive(Clone, Debug, Default)]
+pub struct Comparison {
+    /// Each kind of harm once, the worst first.
+    pub harms: Vec<Harmful>,
+    /// The events after which the sides were not always compared. The baseline cannot have them there, or has an outage
+    /// that the change has ended.
+    pub unmatched: BTreeSet<String>,
+    /// The limit that ended the comparison. The harms that it had found are real.
+    pub cut: Option<StopReason>,
+}
+
+/// Compares the graphs of two configurations that differ only in their rules or their mutant, within one [`Scope`].
+///
+/// # Panics
+/// If the graphs have different properties or scopes.
+#[must_use]
+pub fn compare(baseline: &Graph, changed: &Graph, limits: &Limits) -> Comparison {
+    assert_eq!(baseline.properties, changed.properties, "both sides have the same model and bounds");
+    assert_eq!((baseline.timing, baseline.is_whole), (changed.timing, changed.is_whole), "both sides have one scope");
+    let mut comparison = Comparison::default();
+    if changed.is_whole {
+        comparison.add_broken_properties(baseline, changed);
+    }
+    for timing in [Timing::AtRest, Timing::Any].into_iter().filter(|timing| *timing <= changed.timing) {
+        comparison.search(baseline, changed, timing, limits);
+    }
+    comparison.harms.sort_by_key(|one| one.harm.rank());
+    comparison
 }
 
 /// The phases of both sides after the same events.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 struct Pair {
-    release: usize,
-    fixed: usize,
+    baseline: usize,
+    changed: usize,
     earlier: Failures,
-    /// The services that the fix has [`gained`] in an earlier phase.
+    /// The services that the change has [gained](harm::gained) in an earlier phase.
     gained: u8,
 }
 
-/// Compares the graphs of two configurations that differ only in their rules.
-pub fn compare(release: &Graph, fixed: &Graph) -> Result<(), Harmful> {
-    assert_eq!(release.properties, fixed.properties, "both sides have the same model and bounds");
-    [Timing::AtRest, Timing::Any].into_iter().try_for_each(|timing| search(release, fixed, timing))
-}
-
-fn search(release: &Graph, fixed: &Graph, timing: Timing) -> Result<(), Harmful> {
-    let in_release: Vec<_> =
-        fixed.events.iter().map(|event| release.events.iter().position(|other| other.key == event.key)).collect();
-    let (mut without, mut with) = (Side::new(release, timing), Side::new(fixed, timing));
-    // Each pair has the index of its predecessor, and the event between them.
-    let mut pairs = IndexMap::<_, Option<(usize, usize)>, RandomState>::default();
-    pairs.insert(Pair::default(), None);
-    let mut index = 0;
-    while let Some((&pair, &arrival)) = pairs.get_index(index) {
-        let (old, new) = (&without.phases[pair.release], &with.phases[pair.fixed]);
-        let failures = Failures {
-            lost: pair.earlier.lost | old.lost,
-            has_violation: pair.earlier.has_violation || old.violated != 0,
-        };
-        if let Some(harm) = harm(old, new, failures, &fixed.properties) {
-            let path = std::iter::successors(arrival, |(before, _)| pairs[*before]);
-            let mut events: Vec<_> = path.map(|(_, event)| fixed.events[event].text.clone()).collect();
-            events.reverse();
-            return Err(Harmful { harm, timing, events });
+impl Comparison {
+    /// Adds the properties that fail only with the change, whatever the events are.
+    fn add_broken_properties(&mut self, baseline: &Graph, changed: &Graph) {
+        let known = baseline.claimed_anywhere();
+        for property in ones(changed.claimed_anywhere() & !known) {
+            let is_goal = |node: &Node, _| node.facts.claimed >> property & 1 == 1;
+            let steps = witness::shortest(changed, Timing::Any, None, &is_goal);
+            self.harms.push(harmful(changed, Harm::Violates(changed.properties[property]), &steps, known));
         }
-        // Once the fix has ended an outage that can last in the release, a later fault would hit only one running system.
-        // So the path ends in a state that has gained a service. The steps up to that state were judged above.
-        let (gained, is_undefined) = (pair.gained | gained(old, new), old.is_undefined);
-        // A race can also decide on both sides whether the outage ends.
-        let ends_path = gained | new.lasting & !old.certain & 1 << Service::Leader as u8;
-        let next = if is_undefined { Successors::default() } else { without.successors(pair.release, 0) };
-        for (&event, &fixed) in with.successors(pair.fixed, ends_path).iter() {
-            if let Some(&release) = in_release[event].and_then(|event| next.get(&event)) {
-                pairs.entry(Pair { release, fixed, earlier: failures, gained }).or_insert(Some((index, event)));
+    }
+
+    fn search(&mut self, baseline: &Graph, changed: &Graph, timing: Timing, limits: &Limits) {
+        let place_in_baseline = |key: &str| (0_u16..).zip(&baseline.events).find(|(_, other)| other.key == key);
+        let partners: Vec<_> = changed.events.iter().map(|event| Some(place_in_baseline(&event.key)?.0)).collect();
+        let mut is_unmatched = vec![false; partners.len()];
+        let mut without = Side::new(baseline, timing);
+        let mut with = Side::new(changed, timing);
+        // Each pair has the index of its predecessor, and the event between them.
+        let mut pairs = IndexMap::<_, Option<(usize, u16)>, RandomState>::from_iter([(Pair::default(), None)]);
+        let mut index = 0;
+        while let Some((&pair, &arrival)) = pairs.get_index(index) {
+            let old = &without.phases[pair.baseline];
+            let new = &with.phases[pair.changed];
+            let failures = pair.earlier.with(old);
+            for sign in harm::signs(old, new, failures) {
+                let harm = sign.harm(&changed.properties);
+                if self.harms.iter().all(|known| known.harm != harm) {
+                    let path = std::iter::successors(arrival, |(before, _)| pairs[*before]);
+                    let mut events: Vec<_> = path.map(|(_, event)| event).collect();
+                    events.reverse();
+                    self.harms.push(after_events(changed, timing, &events, sign, failures));
+                }
+            }
+            // Once the change has ended an outage that can last in the baseline, a later fault would hit only one running
+            // system. So the path ends in a state that has gained a service. The steps up to that state were judged above.
+            let gained = pair.gained | harm::gained(old, new);
+            // A race can also decide on both sides whether the outage ends.
+            let ends_path = gained | new.lasting & !old.certain & 1 << Service::Leader as u8;
+            let of_baseline = if old.is_undefined { Rc::default() } else { without.successors(pair.baseline, 0) };
+            let of_change = with.successors(pair.changed, ends_path);
+            for (&event, &changed) in &of_change.phases {
+                let partner = partners[usize::from(event)].and_then(|partner| of_baseline.phases.get(&partner));
+                if let Some(&baseline) = partner {
+                    pairs.entry(Pair { baseline, changed, earlier: failures, gained }).or_insert(Some((index, event)));
+                } else {
+                    is_unmatched[usize::from(event)] = true;
+                }
+            }
+            for event in &of_change.left_out {
+                is_unmatched[usize::from(*event)] = true;
+            }
+            effort::spend(1 + of_change.phases.len() as u64, |prices| prices.diagram_ns);
+            index += 1;
+            self.cut = self.cut.or(limits.stopped());
+            if self.cut.is_some() {
+                break;
             }
         }
-        index += 1;
+        let unmatched = changed.events.iter().zip(is_unmatched).filter(|(_, is_unmatched)| *is_unmatched);
+        self.unmatched.extend(unmatched.map(|(event, _)| event.text.clone()));
     }
-    Ok(())
 }
 
-/// The services that only the fix can provide, or that only the fix is sure to provide.
-fn gained(release: &Phase, fixed: &Phase) -> u8 {
-    fixed.possible & !release.possible | fixed.certain & !release.certain
+fn after_events(changed: &Graph, timing: Timing, events: &[u16], sign: Sign, failures: Failures) -> Harmful {
+    let steps = witness::shortest(changed, timing, Some(events), &|node, refuses| sign.is_in(node, refuses));
+    let harmful = harmful(changed, sign.harm(&changed.properties), &steps, failures.violated);
+    Harmful { avoided: Avoided::AfterTheEvents(timing), ..harmful }
 }
 
-fn harm(release: &Phase, fixed: &Phase, failures: Failures, properties: &[&'static str]) -> Option<Harm> {
-    // An outage can be ended later, but a loss is final. So no bug of the release excuses it.
-    if fixed.lost & release.acknowledged & !failures.lost != 0 {
-        return Some(Harm::Loses);
+/// `known` has the properties that the baseline violates too.
+fn harmful(changed: &Graph, harm: Harm, steps: &[Edge], known: u64) -> Harmful {
+    let facts = changed.node(steps.last().map_or(0, |edge| edge.to)).facts;
+    let events = steps.iter().filter(|edge| edge.kind.role == Role::Event);
+    Harmful {
+        harm,
+        avoided: Avoided::InTheBounds,
+        events: events.map(|edge| changed.events[usize::from(edge.kind.event)].text.clone()).collect(),
+        path: witness::indices(steps),
+        violated: facts.claimed & !known,
     }
-    // Where the release goes wrong, a fix may have to wait or to refuse.
-    if failures.has_violation {
-        return None;
-    }
-    let lacking = release.certain & !fixed.certain;
-    if let Some(service) = Service::VARIANTS.iter().find(|service| lacking >> **service as u8 & 1 == 1) {
-        return Some(Harm::Lacks(*service));
-    }
-    if fixed.refuses && !release.refuses {
-        return Some(Harm::Refuses);
-    }
-    // A system that runs again also meets the release's other bugs.
-    if gained(release, fixed) != 0 {
-        return None;
-    }
-    (0..).zip(properties).find(|(bit, _)| fixed.violated >> bit & 1 == 1).map(|(_, name)| Harm::Violates(name))
 }

@@ -13,6 +13,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Instant;
 
 use self::scout::{Scout, Walker};
+use super::comparison::{Graph, Scope};
 use super::limits::{Limits, Progress, Silent, StopReason};
 use super::protocol::{Catalogue, Protocol};
 use super::reads::{Forgetter, Reads, UNDECLARED, declares_all};
@@ -143,6 +144,11 @@ impl StateSpace {
             return Err("the lean search has other property results; it drops data that a step reads".to_owned());
         }
         Ok(())
+    }
+
+    /// The graph of the configuration, for a comparison with other rules.
+    pub fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {
+        self.explicit.graph(scope)
     }
 
     /// Why the symbolic search cannot explore this configuration.

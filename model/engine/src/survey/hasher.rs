@@ -23,7 +23,7 @@ pub struct Collector {
 
 impl Collector {
     #[inline]
-    pub(super) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self { words: 0, length: 0, bytes: [0; ROOM] }
     }
 

@@ -9,7 +9,9 @@ use super::single::Single;
 use super::space::Space;
 use super::uncached::Uncached;
 use super::{Request, SearchResult, audit, pass};
+use crate::comparison::{Graph, Scope};
 use crate::flags::PropertyFlags;
+use crate::limits::StopReason;
 use crate::path::Indices;
 use crate::protocol::Protocol;
 use crate::reads::{Forgetter, Reads, flags_for};
@@ -31,6 +33,7 @@ pub(crate) trait Searchable {
     fn audit(&self, states: usize, rest: bool) -> Result<usize, String>;
     /// Takes a counterexample's steps without any cache, and panics unless they violate the property with this index.
     fn verify(&self, property: usize, path: &Indices);
+    fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason>;
 }
 
 impl<S: Space> Searchable for S {
@@ -51,6 +54,10 @@ impl<S: Space> Searchable for S {
 
     fn verify(&self, property: usize, path: &Indices) {
         audit::verify(self.world(), property, path);
+    }
+
+    fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {
+        Space::graph(self, scope)
     }
 }
 

@@ -6,7 +6,9 @@ use foldhash::HashMap;
 
 use super::hasher::by_field;
 use super::visited::home;
+use crate::comparison::{Graph, Scope, graph_of};
 use crate::flags::PropertyFlags;
+use crate::limits::StopReason;
 use crate::protocol::Protocol;
 use crate::world::{World, WorldState};
 
@@ -34,6 +36,11 @@ pub(super) trait Space: Sync {
     fn expander(&self) -> impl Expand<Self::Node>;
     /// The whole state that a node stands for.
     fn state(&self, node: &Self::Node) -> WorldState<Self::Protocol>;
+
+    /// The graph of the configuration, for a comparison with other rules.
+    fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {
+        graph_of(&self.world().protocol, scope)
+    }
 }
 
 /// One thread's access to a [`Space`].

@@ -118,7 +118,8 @@ impl Protocol for Fencing {
     }
 
     fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        after.network.iter().any(|sent| sent.msg.error().is_some() && !before.network.contains(sent))
+        let copies = |state: &WorldState<Self>, sent| state.network.iter().filter(|other| *other == sent).count();
+        after.network.iter().any(|sent| sent.msg.error().is_some() && copies(after, sent) > copies(before, sent))
     }
 
     fn label_names(&self) -> &'static [&'static str] {

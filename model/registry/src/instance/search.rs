@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use fencepost_engine::assertion::FailedAssertion;
-use fencepost_engine::comparison::Graph;
+use fencepost_engine::comparison::{Graph, Scope};
 use fencepost_engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use fencepost_engine::distributed::live::{Live, Stopped};
 use fencepost_engine::distributed::settle::{Explored, united};
@@ -42,8 +42,8 @@ pub trait Search {
     fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest;
     /// After a search has panicked, looks for the steps that lead there.
     fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion>;
-    /// All states, for a comparison with other rules. `None` if there are more than `most`.
-    fn graph(&self, most: usize) -> Option<Graph>;
+    /// The states within `scope`, for a comparison with other rules.
+    fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason>;
     /// True if a state that this configuration's search or walks reach has other successors in `other`, which has the same
     /// model and bounds.
     fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason>;
@@ -100,8 +100,8 @@ impl<P: Catalogue> Search for Typed<P> {
         (self.1.compiled.failed_assertion)(&self.world(), &self.0.name, limits)
     }
 
-    fn graph(&self, most: usize) -> Option<Graph> {
-        (self.1.compiled.graph)(&self.0.protocol, most)
+    fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {
+        (self.1.compiled.space)(&self.0.protocol).graph(scope)
     }
 
     fn differs_from(&self, other: &dyn ModelInstance, limits: &Limits) -> Result<bool, StopReason> {

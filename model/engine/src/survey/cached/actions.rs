@@ -65,7 +65,7 @@ pub(super) struct Actions {
     /// The enabled events for the current block of states: first those of all their networks, then those of each actor.
     enabled: Vec<Enabled>,
     events: Vec<(Event, Footprint)>,
-    chosen: Vec<Chosen>,
+    pub(super) chosen: Vec<Chosen>,
 }
 
 impl Actions {

@@ -2,6 +2,7 @@
 //! turn.
 
 use super::actions::{Actions, Chosen};
+use super::event::Event;
 use super::interner::Codes;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
@@ -103,6 +104,11 @@ impl<'a> Expander<'a> {
             unneeded: Memo::default(),
             pruned: Memo::default(),
         }
+    }
+
+    /// The event that leads to each successor of the last block. Further events follow, which mean nothing.
+    pub(super) fn events(&self) -> impl Iterator<Item = Event> {
+        self.actions.chosen.iter().map(|action| action.event)
     }
 
     fn keys(&mut self, nodes: &[Node], keys: &mut Vec<Key>) {

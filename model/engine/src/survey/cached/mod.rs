@@ -6,6 +6,7 @@
 mod actions;
 mod event;
 mod expander;
+mod graph;
 mod interner;
 mod memo;
 mod misses;
@@ -15,6 +16,8 @@ pub(super) mod stepper;
 use smallvec::SmallVec;
 
 use super::space::{Expand, Key, Space};
+use crate::comparison::{self, Graph};
+use crate::limits::StopReason;
 use crate::reads::Forgetter;
 use crate::reads::{Reads, Scope, declares_all};
 use crate::world::{Action, ActionOf, Envelope, Network, World, WorldState};
@@ -189,5 +192,9 @@ impl<P: Reads> Space for Tables<P> {
         let mut state = self.first_state();
         self.rebuild(&mut state, &Parts::default(), &node.parts);
         state
+    }
+
+    fn graph(&self, scope: &comparison::Scope<'_>) -> Result<Graph, StopReason> {
+        graph::graph_of(&self.world.protocol, scope)
     }
 }

@@ -1,0 +1,137 @@
+//! Turns what a comparison of equal events has found into the hunt's entries and costs.
+//!
+//! A harm that violates a property gets the entry of its cause. That name only explains it: the entry is added even if the
+//! baseline has the same cause after other events.
+
+use fencepost_engine::comparison::{Avoided, Harm, Harmful, Timing};
+use fencepost_engine::flags::ones;
+use fencepost_engine::keys::text;
+use fencepost_engine::outcome::Service;
+use fencepost_registry::config::Question;
+use fencepost_registry::names::Name;
+
+use super::experiment::Sides;
+use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired};
+use crate::hunt::baseline::Compared;
+use crate::hunt::{Entry, Hunt};
+
+/// The names of the harms that no property describes.
+pub(crate) const COST_NAMES: [&str; 6] =
+    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment", "request-refused"];
+
+/// A harm that no property describes, such as a partition that stays without a leader.
+#[derive(Clone)]
+pub(crate) struct Cost {
+    /// The name of the user's design within the bounds.
+    pub(crate) configuration: String,
+    pub(crate) other_configuration: String,
+    pub(crate) harmful: Harmful,
+    /// The name of the user's rule or mutant without which the same events are harmless.
+    pub(crate) cause: String,
+    /// True if a question file of the design accepts this harm with this cause.
+    pub(crate) is_accepted: bool,
+}
+
+impl Cost {
+    pub(crate) fn name(&self) -> &'static str {
+        name_of(self.harmful.harm)
+    }
+
+    /// A refusal is only shown, because many fixes are meant to refuse a request.
+    pub(crate) fn is_added(&self) -> bool {
+        self.harmful.harm != Harm::Refuses
+    }
+
+    pub(crate) fn fails(&self) -> bool {
+        self.is_added() && !self.is_accepted
+    }
+}
+
+fn name_of(harm: Harm) -> &'static str {
+    let [loss, leader, writes, deletion, reassignment, refusal] = COST_NAMES;
+    match harm {
+        Harm::Loses => loss,
+        Harm::Lacks(Service::Leader) => leader,
+        Harm::Lacks(Service::Writes) => writes,
+        Harm::Lacks(Service::Deletion) => deletion,
+        Harm::Lacks(Service::Reassignment) => reassignment,
+        Harm::Refuses => refusal,
+        Harm::Violates(property) => property,
+    }
+}
+
+impl Hunt<'_> {
+    /// Enters a harm, unless the hunt already fails for one of its kind. An accepted harm hides none with another cause.
+    pub(super) fn enter_harm(&self, sides: &Sides, harmful: &Harmful, costs: &mut Vec<Cost>) {
+        if let Some(case) = self.violation_of(sides, harmful) {
+            return self.enter_violation(sides, harmful, case);
+        }
+        if costs.iter().any(|cost| cost.harmful.harm == harmful.harm && !cost.is_accepted) {
+            return;
+        }
+        let cause = self.cause_of_cost(sides, harmful);
+        if costs.iter().any(|cost| cost.harmful.harm == harmful.harm && cost.cause == cause) {
+            return;
+        }
+        let is_accepted =
+            self.options.accepted.iter().any(|one| one.harm == name_of(harmful.harm) && one.cause == cause);
+        costs.push(Cost {
+            configuration: sides.changed.instance.name().to_owned(),
+            other_configuration: sides.baseline.instance.name().to_owned(),
+            harmful: harmful.clone(),
+            cause,
+            is_accepted,
+        });
+    }
+
+    /// The violation that describes the harm. A loss outside the properties' conditions has none, because the question
+    /// does not claim that property there.
+    fn violation_of(&self, sides: &Sides, harmful: &Harmful) -> Option<Case> {
+        let instance = &sides.changed.instance;
+        let properties = instance.properties();
+        let property = match harmful.harm {
+            Harm::Violates(name) => instance.find_property(name).ok(),
+            Harm::Loses => {
+                ones(harmful.violated).min_by_key(|index| harm_rank(instance.model(), properties[*index].id))
+            }
+            Harm::Lacks(_) | Harm::Refuses => None,
+        };
+        self.diagnoser.case(sides.question.clone(), property?, &instance.script(&harmful.path))
+    }
+
+    fn enter_violation(&self, sides: &Sides, harmful: &Harmful, case: Case) {
+        let rank = |case: &Case| harm_rank(case.config.model(), case.property_id());
+        let shows_it = |entry: &Entry| {
+            let is_listed = entry.properties.contains(&case.property_name());
+            let is_as_bad = harmful.harm != Harm::Loses || rank(&entry.case) <= rank(&case);
+            entry.is_added() && !entry.is_expected && is_listed && is_as_bad
+        };
+        if self.entries().iter().any(shows_it) {
+            return;
+        }
+        let diagnosis = Diagnoser::quick(self.diagnoser.registry).diagnose(&case);
+        let compared = Compared::avoided(harmful, &case, sides);
+        self.record(Entry { diagnosis, compared: Some(compared), ..Entry::new(Cause::Unknown, case) });
+    }
+
+    /// Undoes one of the user's changes at a time. If no single one removes the harm, the cause is the first.
+    fn cause_of_cost(&self, sides: &Sides, harmful: &Harmful) -> String {
+        let mutant = Name::of(&self.question.base).mutant.map(|mutant| Repair::Mutant(mutant.to_owned()));
+        let rules = sides.baseline.rules.iter().zip(&sides.changed.rules).filter(|(old, new)| old.value != new.value);
+        let rules = rules.map(|(old, _)| Repair::rule(&old.name, &text(&old.value)));
+        let changes: Vec<_> = mutant.into_iter().chain(rules).collect();
+        let removes =
+            |change: &&Repair| self.has_harm(sides, &repaired(&sides.question, [*change]), harmful) == Some(false);
+        let cause = changes.iter().filter(|_| changes.len() > 1).find(removes).or(changes.first());
+        cause.map_or_else(|| name_of(harmful.harm).to_owned(), |change| Cause::Design(change.clone()).name(""))
+    }
+
+    /// True if another design has the harm after the same events.
+    fn has_harm(&self, sides: &Sides, design: &Question, harmful: &Harmful) -> Option<bool> {
+        let other = Sides { changed: self.diagnoser.registry.configure(design).ok()?, ..sides.clone() };
+        let script = sides.changed.instance.script(&harmful.path);
+        let timing = if let Avoided::AfterTheEvents(timing) = harmful.avoided { timing } else { Timing::Any };
+        let outcome = other.compared(timing, Some(&script), &self.diagnoser.limits).ok()?;
+        Some(outcome.comparison.harms.iter().any(|one| one.harm == harmful.harm))
+    }
+}
