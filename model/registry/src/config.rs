@@ -223,16 +223,25 @@ impl Registry {
 
 pub(super) fn build<P: Tunable>(
     question: &Question,
+    tables: &Tables<P>,
     registration: Registration<P>,
 ) -> Result<ResolvedConfig, QuestionError> {
-    Ok(configure(question)?.map(|instance| Arc::new(Typed(instance, registration))))
+    Ok(configure_from(question, tables)?.map(|instance| Arc::new(Typed(instance, registration))))
 }
 
-/// Builds the configuration. The name and the rules are looked up in [`Tables`], so that only the bounds cost time.
+/// Builds one configuration with its model's own type. For many, [`Registry::configure`] is faster.
 pub fn configure<P: Tunable>(question: &Question) -> Result<ResolvedConfig<Configuration<P>>, QuestionError> {
-    let (tables, name) = (Tables::<P>::get(), Name::of(&question.base));
+    configure_from(question, &Tables::new())
+}
+
+/// The name and the rules are looked up in `tables`, so that only the bounds cost time.
+fn configure_from<P: Tunable>(
+    question: &Question,
+    tables: &Tables<P>,
+) -> Result<ResolvedConfig<Configuration<P>>, QuestionError> {
+    let name = Name::of(&question.base);
     let origin = tables.origin(&question.base)?;
-    let returned = returned(question, &tables, &origin);
+    let returned = returned(question, tables, &origin);
     // A hunt raises the general bounds later.
     let may_show = |returned: &&Returned| name.mutant.is_none() && (returned.shows || name.bounds == GENERAL);
     let planted =

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use super::Registry;
 use super::config::{self, Question, QuestionError, ResolvedConfig};
 use super::registration::Registration;
+use super::tables::Tables;
 use fencepost_classic::Classic;
 use fencepost_compaction::Compaction;
 use fencepost_consumer::Consumer;
@@ -38,7 +39,10 @@ macro_rules! shipped {
             },
             mutants: || <$protocol>::mutants().into_iter().skip(1).map(|(_, name, summary)| (name, summary)).collect(),
             register: |registry| registry.with_registration::<$protocol>(&Registration::built_in(&$compiled)),
-            configure: |question| config::build::<$protocol>(question, Registration::built_in(&$compiled)),
+            configure: |question| {
+                static TABLES: LazyLock<Tables<$protocol>> = LazyLock::new(Tables::new);
+                config::build(question, &TABLES, Registration::built_in(&$compiled))
+            },
         }
     };
 }

@@ -1,10 +1,8 @@
 //! The parts of a question that its bounds do not affect. Naming one cause asks thousands of questions that differ only
-//! in a few values, so each thread builds these parts once.
+//! in a few values, so the process builds these parts once.
 
-use std::any::{Any, TypeId};
-use std::cell::RefCell;
 use std::hash::Hash;
-use std::rc::Rc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use foldhash::HashMap;
 use serde_json::Value;
@@ -18,7 +16,7 @@ use fencepost_engine::harness::tunable::{Tunable, Variant};
 use fencepost_engine::protocol::Configuration;
 
 /// A cache starts afresh beyond this many entries, because a server can receive any number of questions.
-const MOST_ENTRIES: usize = 500;
+const MOST_ENTRIES: usize = 2000;
 
 /// A question's name, its rules, and the id of the bug that its bounds bring back.
 type Rules = (String, Vec<(String, String)>, Option<&'static str>);
@@ -34,19 +32,16 @@ pub(super) struct Tables<P: Tunable> {
     rule_sets: Cache<Rules, RuleSet<P>>,
 }
 
-thread_local! {
-    static BUILT: RefCell<HashMap<TypeId, Rc<dyn Any>>> = RefCell::default();
-}
-
 impl<P: Tunable> Tables<P> {
-    pub(super) fn get() -> Rc<Self> {
-        let build = || -> Rc<dyn Any> {
-            let (schema, (origins, rule_sets)) = (schemars::schema_for!(P::Rules).to_value(), Default::default());
-            let (variants, mutants, templates) = (P::variants(), P::mutants(), P::templates());
-            Rc::new(Self { variants, mutants, templates, schema, origins, rule_sets })
-        };
-        let tables = BUILT.with_borrow_mut(|built| Rc::clone(built.entry(TypeId::of::<P>()).or_insert_with(build)));
-        tables.downcast().unwrap_or_else(|_| unreachable!("each protocol has its own entry"))
+    pub(super) fn new() -> Self {
+        Self {
+            variants: P::variants(),
+            mutants: P::mutants(),
+            templates: P::templates(),
+            schema: schemars::schema_for!(P::Rules).to_value(),
+            origins: Cache::default(),
+            rule_sets: Cache::default(),
+        }
     }
 
     pub(super) fn family(&self) -> Family<'_> {
@@ -54,7 +49,7 @@ impl<P: Tunable> Tables<P> {
     }
 
     /// See [`Origin::new`].
-    pub(super) fn origin(&self, base: &str) -> Result<Rc<Origin<P>>, QuestionError> {
+    pub(super) fn origin(&self, base: &str) -> Result<Arc<Origin<P>>, QuestionError> {
         cached(&self.origins, base.to_owned(), &|| Origin::new(self, base))
     }
 
@@ -64,26 +59,28 @@ impl<P: Tunable> Tables<P> {
         origin: &Origin<P>,
         question: &Question,
         returned: Option<&'static Bug>,
-    ) -> Result<Rc<RuleSet<P>>, QuestionError> {
+    ) -> Result<Arc<RuleSet<P>>, QuestionError> {
         let key = (question.base.clone(), question.rules.clone(), returned.map(|bug| bug.name));
         cached(&self.rule_sets, key, &|| RuleSet::new(self, origin, question, returned))
     }
 }
 
-type Cache<K, V> = RefCell<HashMap<K, Rc<V>>>;
+type Cache<K, V> = Mutex<HashMap<K, Arc<V>>>;
 
 fn cached<K: Eq + Hash, V>(
     cache: &Cache<K, V>,
     key: K,
     build: &dyn Fn() -> Result<V, QuestionError>,
-) -> Result<Rc<V>, QuestionError> {
-    if let Some(known) = cache.borrow().get(&key) {
-        return Ok(Rc::clone(known));
+) -> Result<Arc<V>, QuestionError> {
+    let entries = || cache.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = entries().get(&key) {
+        return Ok(Arc::clone(known));
     }
-    let (value, mut cache) = (Rc::new(build()?), cache.borrow_mut());
-    if cache.len() >= MOST_ENTRIES {
-        cache.clear();
+    let value = Arc::new(build()?);
+    let mut entries = entries();
+    if entries.len() >= MOST_ENTRIES {
+        entries.clear();
     }
-    cache.insert(key, Rc::clone(&value));
+    entries.insert(key, Arc::clone(&value));
     Ok(value)
 }

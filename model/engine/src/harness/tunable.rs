@@ -10,10 +10,10 @@ use crate::keys::Key;
 use crate::protocol::{Catalogue, Configuration};
 
 pub trait Tunable: Catalogue {
-    type Bounds: Clone;
-    type Mutant: Copy;
+    type Bounds: Clone + Send + Sync;
+    type Mutant: Copy + Send + Sync;
     /// The protocol's rules, as a struct of flags and enums. Its JSON schema defines the names that `--rule` accepts.
-    type Rules: Clone + DeserializeOwned + JsonSchema;
+    type Rules: Clone + DeserializeOwned + JsonSchema + Send + Sync;
 
     /// The fixed variant.
     const FIXED: &'static str;
