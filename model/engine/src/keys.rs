@@ -1,5 +1,7 @@
 //! The bounds that users can change. Each is a *key*: a named setting with its allowed values.
 //!
+//! A key is the only place that describes its bound: its range, help, noun, needs, faults and Kafka's name for it.
+//!
 //! Every experiment that names a cause lists all keys of its model. So a key keeps its allowed values as plain data, and puts
 //! them into words or into a schema only on request.
 
@@ -10,6 +12,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::events::Fault;
+use super::nouns::Noun;
 
 /// A budget that never runs out, as a model stores it and as users write it.
 pub const ANY: u8 = u8::MAX;
@@ -38,6 +41,16 @@ pub struct About {
     /// The bound's value at the time when this description was created.
     pub value: Value,
     pub(crate) faults: Vec<Fault>,
+    /// See [`Key::counts`].
+    pub counts: Option<Noun>,
+    /// See [`Key::limits`].
+    pub limits: &'static [Noun],
+    /// See [`Key::caps`].
+    pub caps: Option<Noun>,
+    /// See [`Key::only_with`].
+    pub only_with: Option<&'static str>,
+    /// See [`Key::changes`].
+    pub changes: Option<&'static str>,
 }
 
 /// The values that a key allows.
@@ -95,6 +108,16 @@ impl About {
                 let list = json!({"type": "array", "items": integer(range), "minItems": 1, "maxItems": brokers});
                 json!({"anyOf": [integer(range), list]})
             }
+        }
+    }
+
+    /// The value with which the key enables nothing.
+    #[must_use]
+    pub fn off(&self) -> &'static str {
+        match self.domain {
+            Domain::Flag => "false",
+            Domain::Number(_) | Domain::Budget(_) | Domain::PerBroker(..) => "0",
+            Domain::Optional(_) | Domain::Choice(_) | Domain::Subset(_) => "none",
         }
     }
 
@@ -169,7 +192,21 @@ fn is_written(option: &Value, given: &str) -> bool {
 impl<'a> Key<'a> {
     fn new(name: &str, help: &str, domain: Domain, value: Value, store: Store<'a>) -> Self {
         let (name, help) = (name.to_owned(), help.to_owned());
-        Self { about: About { name, kafka_name: None, help, domain, summary: None, value, faults: Vec::new() }, store }
+        let about = About {
+            name,
+            kafka_name: None,
+            help,
+            domain,
+            summary: None,
+            value,
+            faults: Vec::new(),
+            counts: None,
+            limits: &[],
+            caps: None,
+            only_with: None,
+            changes: None,
+        };
+        Self { about, store }
     }
 
     /// A number in `range`. `help` describes it in `--print-config`.
@@ -303,6 +340,42 @@ impl<'a> Key<'a> {
     pub fn needs(mut self, met: bool, what: &'static str) -> Self {
         let fault = self.about.faults.last_mut().expect("the key has a fault");
         (fault.unblocked, fault.needs) = (met, Some(what));
+        self
+    }
+
+    /// Says that the key's value is a number of these things. A report adds up the keys of one noun.
+    #[must_use]
+    pub fn counts(mut self, noun: Noun) -> Self {
+        self.about.counts = Some(noun);
+        self
+    }
+
+    /// Says that a user who wants more or fewer of these things may mean this key, although no report counts it.
+    #[must_use]
+    pub fn limits(mut self, nouns: &'static [Noun]) -> Self {
+        self.about.limits = nouns;
+        self
+    }
+
+    /// Says that the keys which count these things together allow no more than this key's value.
+    #[must_use]
+    pub fn caps(mut self, noun: Noun) -> Self {
+        self.about.caps = Some(noun);
+        self
+    }
+
+    /// Says that the key has no effect unless other keys meet these terms, such as `commits|transactions` or `replicas=2`.
+    /// A key that enables a fault uses [`Self::needs`] instead.
+    #[must_use]
+    pub fn only_with(mut self, terms: &'static str) -> Self {
+        self.about.only_with = Some(terms);
+        self
+    }
+
+    /// Says that the key lets this Kafka setting change during a run.
+    #[must_use]
+    pub fn changes(mut self, setting: &'static str) -> Self {
+        self.about.changes = Some(setting);
         self
     }
 

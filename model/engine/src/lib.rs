@@ -14,6 +14,7 @@ pub mod diagram;
 pub mod events;
 pub mod fairness;
 pub mod keys;
+pub mod nouns;
 pub mod outcome;
 pub mod protocol;
 pub mod scene;

@@ -32,16 +32,6 @@ const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const BECAUSE: &str = " because ";
 
-/// The Kafka settings that can change during a run, each with the bound that lets it change, and the value that does not.
-pub(crate) const CHANGES: [(&str, &str, &str); 6] = [
-    ("eligible.leader.replicas.version", "switches", "0"),
-    ("min.insync.replicas", "settings", "0"),
-    ("replication.factor", "resizes", "false"),
-    ("cleanup.policy", "policies", "0"),
-    ("delete.retention.ms", "altered", "none"),
-    ("remote.storage.enable", "switches", "0"),
-];
-
 type Pairs = Vec<(String, String)>;
 
 #[derive(Deserialize)]

@@ -11,7 +11,7 @@ use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_registry::names::Name;
 use serde_json::{Value, json};
 
-use super::{BECAUSE, CHANGES, VERDICTS, VERSION, as_given, brings_a_bug_back};
+use super::{BECAUSE, VERDICTS, VERSION, as_given, brings_a_bug_back};
 use crate::check::own::Expected;
 use crate::embedded::Starter;
 use crate::story::Story;
@@ -55,12 +55,11 @@ fn bounds(given: &Question, config: &ResolvedConfig) -> String {
         let last = given.bounds.iter().rfind(|(own, _)| key.is_named(own));
         let is_replaced = |one: &Pair| last != Some(one) && key.translated(&one.0, &one.1) != text(&key.value);
         let in_rules = given.rules.iter().find(|(own, _)| key.has_kafka_name(own));
-        let changing =
-            CHANGES.iter().find(|(setting, bound, _)| bound == name && is_given(setting) && !is_given(bound));
+        let changing = key.changes.filter(|setting| is_given(setting) && !is_given(name));
         let own = match (in_rules, changing) {
             (Some((kafka, _)), _) => format!("  # `{kafka}` sets it under `rules`.\n"),
             _ if setting.is_some_and(|setting| !is_replaced(setting)) => String::new(),
-            (_, Some((setting, ..))) => {
+            (_, Some(setting)) => {
                 format!("  # A hunt keeps {setting}, unless you set this.\n  # {name}: {value}\n")
             }
             _ => format!("  {name}: {value}\n"),

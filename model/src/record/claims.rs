@@ -16,7 +16,6 @@ use crate::bugs::claims::{Searched, key};
 use crate::bugs::{counterexample, is_modelled, lines};
 use crate::cause::{Case, Diagnoser, repaired};
 use crate::embedded::Model;
-use crate::question_file::CHANGES;
 use crate::settings::Effect;
 use fencepost_bugs::{Bug, Status};
 
@@ -28,8 +27,8 @@ pub(super) fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
 }
 
 fn follows_a_change(case: &Case, condition: &str) -> bool {
-    let can_change = |bound| case.config.bound(bound).is_some_and(|value| is_on(&value));
-    CHANGES.iter().any(|(setting, bound, _)| condition.starts_with(setting) && can_change(bound))
+    let mut enabled = case.config.bounds.iter().filter(|key| is_on(&key.value));
+    enabled.any(|key| key.changes.is_some_and(|setting| condition.starts_with(setting)))
 }
 
 /// The case's question under the condition.

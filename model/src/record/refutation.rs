@@ -14,7 +14,6 @@ use crate::bugs::claims::{checked_on, claims_of};
 use crate::bugs::lines;
 use crate::cause::{Case, Repair, trigger_of};
 use crate::hunt::{Entry, Hunt, Label, Options, keys_that_are_off};
-use crate::question_file::CHANGES;
 use crate::settings::Effect;
 use fencepost_bugs::{Bug, Status};
 
@@ -29,9 +28,11 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
     let pins = bounds(config.model(), condition)?.split(':').filter(|pin| !pin.is_empty());
     let mut pins: Vec<_> = pins.map(str::to_owned).collect();
     // The claim is about a setting that keeps its value. `settings::exception` names the commands that bypass it.
-    let changes = CHANGES.iter().filter(|(setting, ..)| condition.starts_with(setting)).map(|(_, bound, _)| *bound);
-    for key in changes.chain((condition == "replication.factor is 1").then_some("reassignments")) {
-        pins.extend(config.bound(key).map(|value| format!("{key}={}", if value.is_boolean() { "false" } else { "0" })));
+    for key in &config.bounds {
+        let changes_it = key.changes.is_some_and(|setting| condition.starts_with(setting));
+        if changes_it || condition == "replication.factor is 1" && key.name == "reassignments" {
+            pins.push(format!("{}={}", key.name, key.off()));
+        }
     }
     // A hunt leaves these events off, but the bug needs them.
     for key in keys_that_are_off(config) {

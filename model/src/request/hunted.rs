@@ -17,7 +17,6 @@ use super::wording::own_rules;
 use crate::check::own::{Accepted, OwnCheck};
 use crate::error::CliError;
 use crate::hunt::{Label, more_events};
-use crate::question_file::CHANGES;
 use crate::render::text::first_of;
 use crate::route::question_named;
 
@@ -149,11 +148,13 @@ impl Hunted {
     /// A setting under Kafka's name keeps its value in the whole run, unless the user has named the bound for its changes.
     fn keep_settings(&mut self, in_file: &Changes, registry: &Registry) -> Result<(), CliError> {
         let general = self.general(registry)?;
-        for (setting, bound, off) in CHANGES {
+        for key in &general.bounds {
+            let Some(setting) = key.changes else { continue };
+            let bound = &key.name;
             let given = || self.question.bounds.iter().chain(&self.question.rules).chain(in_file);
             let is_given = |name: &str| given().any(|(own, _)| own.eq_ignore_ascii_case(name));
-            if is_given(setting) && !is_given(bound) && general.bound(bound).is_some() {
-                self.question.bounds.push((bound.to_owned(), off.to_owned()));
+            if is_given(setting) && !is_given(bound) {
+                self.question.bounds.push((bound.clone(), key.off().to_owned()));
                 self.label.ignored.push(format!("{setting} keeps its value. To let it change, set `{bound}`."));
             }
         }

@@ -2,50 +2,27 @@
 
 use fencepost_engine::events::Observed;
 use fencepost_engine::keys::{ANY_NAME, About, text};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::program;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use strum::VariantArray;
 
-/// Models, a noun with its plural ending, the keys that it counts, and the other keys that limit it.
-const NOUNS: &[[&str; 4]] = &[
-    ["replication consumer controller gaps tiering", "broker(s)", "brokers", ""],
-    ["replication consumer gaps tiering", "replica(s)", "", "brokers"],
-    ["controller compaction", "replica(s)", "replicas", ""],
-    ["compaction", "broker(s)", "", "replicas"],
-    ["fencing classic", "member(s)", "members", ""],
-    ["fencing classic", "consumer(s)", "", "members"],
-    ["consumer", "consumer(s)", "", ""],
-    ["compaction", "consumer(s)", "", "reader"],
-    ["fencing classic", "partition(s)", "partitions other_partitions", ""],
-    ["replication controller gaps tiering", "record(s)", "writes transactional", "start.records records uploaded"],
-    ["consumer", "new batch(es)", "appends", "batch"],
-    ["consumer", "record(s)", "", "appends batch start.ends offsets"],
-    ["compaction", "record(s)", "offsets", ""],
-    ["compaction", "key(s)", "keys", ""],
-    ["compaction", "producer(s) with an id", "producers", ""],
-    ["compaction", "point(s) in time", "clock", ""],
-    ["compaction", "merged segment(s)", "", "rolls capacity"],
-    ["fencing", "new target(s)", "targets", ""],
-    ["fencing classic", "commit(s) per member", "commits", ""],
-    ["fencing classic consumer", "transaction(s)", "transactions", ""],
-    ["replication", "election(s)", "chosen preferred unclean", LAST_EPOCH],
-    ["consumer", "election(s)", "clean unclean", ""],
-    ["controller gaps tiering", "election(s)", "elections", "unclean"],
-    ["replication controller", "fence(s)", "fences", "fenced"],
-    ["replication controller gaps tiering", "crash(es)", "crashes", ""],
-];
-/// The key that ends all elections of `replication`.
-const LAST_EPOCH: &str = "epochs";
 /// The keys of the faults that a reader most likely takes for granted, in that order.
 const MAIN_FAULTS: [&str; 9] =
     ["crashes", "unclean", "fails", "sessions", "fail_overs", "elections", "truncations", "restarts", "leaves"];
 
-fn nouns_of(protocol: &str) -> impl Iterator<Item = &'static [&'static str; 4]> {
-    NOUNS.iter().filter(move |[models, ..]| models.split(' ').any(|model| model == protocol))
+/// The keys that count the noun, and then the others that limit it.
+fn keys_of(config: &ResolvedConfig, noun: Noun) -> Vec<&About> {
+    let counting = config.bounds.iter().filter(|key| key.counts == Some(noun));
+    let limiting = config.bounds.iter().filter(|key| key.limits.contains(&noun) || key.caps == Some(noun));
+    counting.chain(limiting).collect()
 }
 
-fn keys_among<'a>(config: &'a ResolvedConfig, names: &'a str) -> impl Iterator<Item = &'a About> {
-    names.split(' ').filter_map(|name| config.bounds.iter().find(|key| key.name == name))
+/// The nouns that a model has. One that is named after a noun has exactly one of those things, and so no key for them.
+fn nouns_of(config: &ResolvedConfig) -> impl Iterator<Item = Noun> {
+    let has = |noun: &Noun| !keys_of(config, *noun).is_empty() || inflected(noun.words(), false) == config.model();
+    Noun::VARIANTS.iter().copied().filter(has)
 }
 
 /// Resolves the endings `(s)` and `(es)`.
@@ -60,38 +37,46 @@ fn numbers(config: &ResolvedConfig, key: &About) -> Vec<u64> {
     text(&key.value).split(',').filter_map(|part| part.parse().ok()).take(brokers.unwrap_or(usize::MAX)).collect()
 }
 
-/// The sum of the keys with these names, over all brokers.
-pub(crate) fn total(config: &ResolvedConfig, names: &str) -> u64 {
-    keys_among(config, names).flat_map(|key| numbers(config, key)).sum()
+/// The value of the key with this name, summed over all brokers.
+pub(crate) fn total(config: &ResolvedConfig, name: &str) -> u64 {
+    config.bounds.iter().filter(|key| key.name == name).flat_map(|key| numbers(config, key)).sum()
 }
 
 /// The sizes of a run and the faults that occurred in it, as in `2 brokers`, `3 records` and `ISR shrinks`.
 pub(crate) fn tried(config: &ResolvedConfig, seen: &Observed) -> Vec<String> {
-    let has_occurred = |key: &&str| {
-        let mut own = seen.faults.iter().filter(|fault| fault.key == *key).peekable();
+    let has_occurred = |key: &&About| {
+        let mut own = seen.faults.iter().filter(|fault| fault.key == key.name).peekable();
         own.peek().is_none() || own.any(|fault| seen.has(fault))
     };
-    let (mut words, mut counted) = (Vec::new(), Vec::new());
-    for [_, noun, keys, others] in nouns_of(config.model()) {
-        let keys = keys.split(' ').filter(has_occurred).collect::<Vec<_>>();
-        let names = keys.join(" ");
-        let most = if *others == LAST_EPOCH { total(config, LAST_EPOCH) } else { u64::MAX };
-        let count = total(config, &names).min(most);
-        let spares_leader = |key: &About| {
-            let leader = config.bound("start.leader").and_then(|name| "ABCD".find(name.as_str()?));
-            key.value.is_array() && leader.is_some_and(|at| numbers(config, key).get(at) == Some(&0))
-        };
-        let remark = if keys_among(config, &names).any(spares_leader) { " (none at the first leader)" } else { "" };
-        if keys_among(config, &names).any(|key| key.value == ANY_NAME) {
-            words.push(format!("any number of {}", inflected(noun, true)));
-        } else if count > 0 {
-            words.push(format!("{count} {}{remark}", inflected(noun, count > 1)));
-        }
-        // An unclean election ends some promises, so it is also named.
-        counted.extend(keys.into_iter().filter(|key| *key != "unclean"));
+    let counted: Vec<_> = config.bounds.iter().filter(|key| key.counts.is_some()).filter(has_occurred).collect();
+    let sizes = Noun::VARIANTS.iter().filter_map(|noun| size(config, *noun, &counted));
+    // An unclean election ends some promises, so it is also named.
+    let is_counted = |name: &str| name != "unclean" && counted.iter().any(|key| key.name == name);
+    let others = seen.words(&|fault| seen.has(fault) && !is_counted(&fault.key));
+    sizes.chain(others.into_iter().map(str::to_owned)).collect()
+}
+
+/// The number of these things that the `counted` keys allow, as in `3 records`. `None` if they allow none.
+fn size(config: &ResolvedConfig, noun: Noun, counted: &[&About]) -> Option<String> {
+    let keys: Vec<_> = counted.iter().filter(|key| key.counts == Some(noun)).collect();
+    if keys.iter().any(|key| key.value == ANY_NAME) {
+        return Some(format!("any number of {}", inflected(noun.words(), true)));
     }
-    let others = seen.words(&|fault| seen.has(fault) && !counted.contains(&fault.key.as_str()));
-    words.into_iter().chain(others.into_iter().map(str::to_owned)).collect()
+    let mut count: u64 = keys.iter().flat_map(|key| numbers(config, key)).sum();
+    for cap in config.bounds.iter().filter(|key| key.caps == Some(noun)) {
+        count = count.min(total(config, &cap.name));
+    }
+    if count == 0 {
+        return None;
+    }
+    let remark = if keys.iter().any(|key| spares_leader(config, key)) { " (none at the first leader)" } else { "" };
+    Some(format!("{count} {}{remark}", inflected(noun.words(), count > 1)))
+}
+
+/// True if the key has a number per broker, and that of the first leader is 0.
+fn spares_leader(config: &ResolvedConfig, key: &About) -> bool {
+    let leader = config.bound("start.leader").and_then(|name| "ABCD".find(name.as_str()?));
+    key.value.is_array() && leader.is_some_and(|at| numbers(config, key).get(at) == Some(&0))
 }
 
 /// The faults that did not occur, with the main ones first.
@@ -134,9 +119,8 @@ pub(super) fn meant_keys<'a>(config: &'a ResolvedConfig, name: &str) -> Option<V
     // A report can also say "new records", but "new replicas" are a fault.
     let is_fault = faults.iter().any(|fault| stems(fault.words) == stems(name));
     let is_noun = |noun: &str| mentions(noun) || !is_fault && mentions(&format!("new {noun}"));
-    let noun = nouns_of(config.model()).find(|[_, noun, ..]| is_noun(&inflected(noun, false)));
-    if let Some([_, _, counted, others]) = noun {
-        return Some(keys_among(config, counted).chain(keys_among(config, others)).collect());
+    if let Some(noun) = nouns_of(config).find(|noun| is_noun(&inflected(noun.words(), false))) {
+        return Some(keys_of(config, noun));
     }
     let by_fault = |key: &&About| faults.iter().any(|fault| fault.key == key.name && mentions(fault.words));
     let by_help = config.bounds.iter().filter(|key| mentions(&key.help));
@@ -164,11 +148,14 @@ mod tests {
     #[test]
     fn every_noun_and_every_fault_that_a_report_prints_leads_to_its_keys() {
         for config in MODELS.iter().map(Model::name).map(general) {
-            for [_, noun, counted, others] in nouns_of(config.model()) {
-                let keys: Vec<_> = keys_among(&config, counted).chain(keys_among(&config, others)).collect();
-                assert_eq!(keys.is_empty(), counted.is_empty() && others.is_empty(), "{}: {noun}", config.protocol);
-                for (key, is_plural) in keys.iter().flat_map(|key| [(key, false), (key, true)]) {
-                    assert!(leads_to(&config, &inflected(noun, is_plural), &key.name), "{noun}: {}", key.name);
+            assert!(nouns_of(&config).count() > 2, "{}", config.protocol);
+            for noun in nouns_of(&config) {
+                for (key, is_plural) in keys_of(&config, noun).into_iter().flat_map(|key| [(key, false), (key, true)]) {
+                    assert!(
+                        leads_to(&config, &inflected(noun.words(), is_plural), &key.name),
+                        "{noun:?}: {}",
+                        key.name
+                    );
                 }
             }
             for fault in config.instance.observed().expect("it records events").faults {

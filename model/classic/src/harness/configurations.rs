@@ -12,6 +12,7 @@ use crate::{Classic, input_of};
 use fencepost_engine::harness::scenario::Scenarios;
 use fencepost_engine::harness::tunable::{Tunable, Variant, mutants};
 use fencepost_engine::keys::{Key, require, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::protocol::Tier::{Full, Smoke};
 use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
@@ -165,19 +166,23 @@ impl Tunable for Classic {
 
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         vec![
-            Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group"),
-            Key::number("partitions", &mut bounds.partitions, 1..=3, "Partitions of the topic"),
+            Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group")
+                .counts(Noun::Member)
+                .limits(&[Noun::Consumer]),
+            Key::number("partitions", &mut bounds.partitions, 1..=3, "Partitions of the topic").counts(Noun::Partition),
             Key::number("outside", &mut bounds.outside, 0..=3, "Members that have not joined at the start"),
             Key::set("statics", &mut bounds.statics, &["a", "b", "c"], "The static members"),
             Key::flag("cooperative", &mut bounds.cooperative, "Members keep their partitions when they rejoin"),
             Key::number("joins", &mut bounds.joins, 0..=IDS_PER_CONSUMER - 1, "JoinGroup requests per member")
                 .fault(Event::Join, "joins"),
             Key::number("heartbeats", &mut bounds.heartbeats, 0..=4, "Heartbeats per member"),
-            Key::number("commits", &mut bounds.commits, 0..=4, "Plain commits per member"),
-            Key::number("transactions", &mut bounds.transactions, 0..=4, "Transactional commits per member"),
+            Key::number("commits", &mut bounds.commits, 0..=4, "Plain commits per member").counts(Noun::Commit),
+            Key::number("transactions", &mut bounds.transactions, 0..=4, "Transactional commits per member")
+                .counts(Noun::Transaction),
             Key::number("standalone_commits", &mut bounds.standalone_commits, 0..=4, "Commits from outside the group")
                 .fault(Event::StandaloneCommit, "commits from outside the group"),
-            Key::flag("leader_epochs", &mut bounds.leader_epochs, "In traces, commits carry a leader epoch"),
+            Key::flag("leader_epochs", &mut bounds.leader_epochs, "In traces, commits carry a leader epoch")
+                .only_with("commits|transactions|standalone_commits"),
             Key::number("fetches", &mut bounds.fetches, 0..=4, "Offset fetches per member"),
             Key::number("leaves", &mut bounds.leaves, 0..=4, "Leaves per member")
                 .fault(Event::Leave, "members leaving"),

@@ -14,6 +14,7 @@ use crate::setting::{Bounds, Mutant, Setting};
 use fencepost_engine::harness::scenario::Scenarios;
 use fencepost_engine::harness::tunable::{Tunable, Variant, mutants};
 use fencepost_engine::keys::{Key, only_existing_brokers, positive, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::protocol::Tier::{Full, Smoke};
 use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
@@ -204,29 +205,34 @@ impl Tunable for Controller {
         let (controller, cluster) = (&mut bounds.controller, &mut bounds.cluster);
         let (reassigns, crashes) = (controller.reassignments > 0, cluster.crashes > 0);
         vec![
-            Key::number("brokers", &mut bounds.brokers, 1..=5, "Brokers in the cluster"),
+            Key::number("brokers", &mut bounds.brokers, 1..=5, "Brokers in the cluster").counts(Noun::Broker),
             Key::number("replicas", &mut bounds.replicas, 1..=5, "Replicas at the start; A leads")
+                .counts(Noun::Replica)
                 .kafka("replication.factor"),
             Key::number("min_isr", &mut bounds.min_isr, 1..=MOST_MINIMUM, "The minimum ISR at the start")
                 .kafka("min.insync.replicas"),
             Key::flag("elr", &mut bounds.elr, "Eligible leader replicas are on at the start")
                 .kafka_as("eligible.leader.replicas.version", positive),
-            Key::number("records", &mut bounds.records, 0..=3, "Acknowledged records at the start"),
+            Key::number("records", &mut bounds.records, 0..=3, "Acknowledged records at the start")
+                .limits(&[Noun::Record]),
             Key::set(
                 "down",
                 &mut bounds.down.0,
                 NAMES,
                 "The brokers that have shut down at the start, from the last to A",
             ),
-            Key::number("writes", &mut cluster.writes, 0..=4, "Records written with acks=all"),
+            Key::number("writes", &mut cluster.writes, 0..=4, "Records written with acks=all").counts(Noun::Record),
             Key::set("late", &mut bounds.late.0, NAMES, "The brokers that can apply metadata and settings late")
                 .fault(Event::LateMetadata, "late metadata")
                 .needs(true, "a change that concerns one of these brokers"),
             Key::budget("stops", &mut controller.stops, 6, "Controlled shutdowns; a broker can always restart")
                 .fault(Event::Stop, "controlled shutdowns"),
             Key::budget("fences", &mut controller.fences, 6, "Session timeouts of running brokers")
+                .counts(Noun::Fence)
                 .fault(Event::Fence, "fencing"),
-            Key::budget("crashes", &mut cluster.crashes, 6, "Broker crashes").fault(Event::Crash, "broker crashes"),
+            Key::budget("crashes", &mut cluster.crashes, 6, "Broker crashes")
+                .counts(Noun::Crash)
+                .fault(Event::Crash, "broker crashes"),
             Key::flag("lossy", &mut bounds.lossy, "A crash can lose the broker's records")
                 .fault(Event::LossyCrash, "crashes that lose records")
                 .needs(crashes, "crashes"),
@@ -236,10 +242,12 @@ impl Tunable for Controller {
                 "replaces_disks",
                 &mut bounds.replaces_disks,
                 "A failed disk is always replaced before a restart",
-            ),
+            )
+            .only_with("disk_failures"),
             Key::budget("shrinks", &mut cluster.shrinks, 6, "Proposals to remove lagging followers from the ISR")
                 .fault(Event::Shrink, "ISR shrinks"),
             Key::budget("elections", &mut controller.elections, 6, "Preferred elections that replace a leader")
+                .counts(Noun::Election)
                 .fault(Event::Election, "preferred elections")
                 .needs(true, "a preferred replica that is in the ISR but does not lead"),
             Key::budget(
@@ -251,6 +259,8 @@ impl Tunable for Controller {
             .fault(Event::Reassign, "reassignments")
             .needs(true, "a broker without a replica, or resizes=true"),
             Key::flag("resizes", &mut bounds.resizes, "A reassignment can change the number of replicas")
+                .only_with("reassignments")
+                .changes("replication.factor")
                 .fault(Event::Resize, "changes of the replication factor")
                 .needs(reassigns, "reassignments"),
             Key::budget("cancellations", &mut controller.cancellations, 6, "Cancellations of a reassignment")
@@ -262,8 +272,10 @@ impl Tunable for Controller {
                 6,
                 "Requests that set the minimum ISR higher, lower or the same",
             )
+            .changes("min.insync.replicas")
             .fault(Event::SetMinimum, "changes of the minimum ISR"),
             Key::budget("switches", &mut controller.switches, 6, "Requests that switch ELR off or on")
+                .changes("eligible.leader.replicas.version")
                 .fault(Event::Switch, "switches of the feature ELR"),
             Key::budget("deletions", &mut cluster.deletions, 4, "DeleteRecords requests")
                 .fault(Event::DeleteRecords, "DeleteRecords requests")

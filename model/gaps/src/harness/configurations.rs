@@ -8,6 +8,7 @@ use crate::setting::{Bounds, Budget, Mutant, Rules, Setting};
 use fencepost_engine::harness::scenario::Scenarios;
 use fencepost_engine::harness::tunable::{Tunable, Variant, mutants};
 use fencepost_engine::keys::{Key, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::protocol::Tier::{Full, Smoke};
 use fencepost_engine::protocol::{Catalogue, Configuration, Goal};
@@ -165,19 +166,23 @@ impl Tunable for Gaps {
         let (budget, elects) = (&mut bounds.budget, "a follower in the ISR, or unclean=true");
         let has_elections = budget.elections > 0;
         vec![
-            Key::number("brokers", &mut bounds.brokers, 2..=4, "Replicas of the partition").kafka("replication.factor"),
+            Key::number("brokers", &mut bounds.brokers, 2..=4, "Replicas of the partition")
+                .counts(Noun::Broker)
+                .limits(&[Noun::Replica])
+                .kafka("replication.factor"),
             Key::number("outside", &mut bounds.outside, 0..=3, "Replicas that start outside the ISR"),
             Key::number("min_isr", &mut bounds.min_isr, 1..=4, "The smallest ISR that accepts writes")
                 .kafka("min.insync.replicas"),
             Key::number("keys", &mut bounds.keys, 1..=2, "Record keys"),
             Key::flag("committed", &mut bounds.committed, "The ISR starts with one committed record"),
-            Key::number("writes", &mut budget.writes, 0..=8, "Batches of one record"),
+            Key::number("writes", &mut budget.writes, 0..=8, "Batches of one record").counts(Noun::Record),
             Key::number("pairs", &mut budget.pairs, 0..=4, "Batches of two records"),
             Key::flag("transaction", &mut bounds.transaction, "One transaction writes a record, and is aborted"),
             Key::number("elections", &mut budget.elections, 0..=6, "Elections of another leader")
+                .counts(Noun::Election)
                 .fault(Event::Election, "elections")
                 .needs(true, elects),
-            Key::flag("in_turn", &mut bounds.in_turn, "Each election chooses the next broker"),
+            Key::flag("in_turn", &mut bounds.in_turn, "Each election chooses the next broker").only_with("elections"),
             Key::per_broker(
                 "epoch_records",
                 &mut bounds.epoch_records,
@@ -185,6 +190,7 @@ impl Tunable for Gaps {
                 "A leader stops writing after this many records in its epoch",
             ),
             Key::flag("unclean", &mut bounds.unclean, "An election can choose a replica outside the ISR")
+                .limits(&[Noun::Election])
                 .fault(Event::UncleanElection, "unclean elections")
                 .needs(has_elections, "an election, and a replica outside the ISR")
                 .kafka("unclean.leader.election.enable"),
@@ -214,6 +220,7 @@ impl Tunable for Gaps {
             Key::number("restarts", &mut budget.restarts, 0..=4, "Clean restarts")
                 .fault(Event::Restart, "clean restarts"),
             Key::number("crashes", &mut budget.crashes, 0..=4, "Crashes, which lose no record but recent checkpoints")
+                .counts(Noun::Crash)
                 .fault(Event::Crash, "broker crashes"),
             Key::number("lost_responses", &mut budget.lost_responses, 0..=4, "Lost fetch responses")
                 .fault(Event::LostResponse, "lost fetch responses")

@@ -4,12 +4,15 @@ use super::events::Event;
 use crate::epochs::MOST_RECORDS;
 use crate::setting::Bounds;
 use fencepost_engine::keys::{Key, require, within};
+use fencepost_engine::nouns::Noun;
 
 pub(super) fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
     let budget = &mut bounds.budget;
     let has_elections = budget.elections > 0;
     vec![
         Key::number("brokers", &mut bounds.brokers, 2..=Bounds::MOST_BROKERS, "Replicas of the partition")
+            .counts(Noun::Broker)
+            .limits(&[Noun::Replica])
             .kafka("replication.factor"),
         Key::number("outside", &mut bounds.outside, 0..=2, "Replicas that start empty and outside the ISR"),
         Key::flag("tiering", &mut bounds.tiering, "Tiering is on at the start").kafka("remote.storage.enable"),
@@ -18,9 +21,11 @@ pub(super) fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
             &mut bounds.uploaded,
             0..=3,
             "Committed records at the start, each in an uploaded segment",
-        ),
-        Key::number("writes", &mut budget.writes, 0..=8, "Records outside a transaction"),
-        Key::number("transactional", &mut budget.transactional, 0..=3, "Records in transactions, which are aborted"),
+        )
+        .limits(&[Noun::Record]),
+        Key::number("writes", &mut budget.writes, 0..=8, "Records outside a transaction").counts(Noun::Record),
+        Key::number("transactional", &mut budget.transactional, 0..=3, "Records in transactions, which are aborted")
+            .counts(Noun::Record),
         Key::number("rolls", &mut budget.rolls, 0..=12, "Closed segments, of all replicas together"),
         Key::number("expirations", &mut budget.expirations, 0..=3, "Times at which more records pass retention.ms")
             .fault(Event::Aging, "expired records")
@@ -30,9 +35,11 @@ pub(super) fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
             .fault(Event::Deletion, "DeleteRecords requests")
             .needs(true, "a committed record"),
         Key::number("elections", &mut budget.elections, 0..=4, "Elections of another leader")
+            .counts(Noun::Election)
             .fault(Event::Election, "elections")
             .needs(true, "a follower in the ISR, or unclean=true"),
         Key::flag("unclean", &mut bounds.unclean, "An election can choose a replica outside the ISR")
+            .limits(&[Noun::Election])
             .fault(Event::UncleanElection, "unclean elections")
             .needs(has_elections, "an election, and a replica outside the ISR")
             .kafka("unclean.leader.election.enable"),
@@ -44,6 +51,7 @@ pub(super) fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
             .fault(Event::NewReplica, "new replicas"),
         Key::number("restarts", &mut budget.restarts, 0..=3, "Clean restarts").fault(Event::Restart, "clean restarts"),
         Key::number("crashes", &mut budget.crashes, 0..=3, "Crashes, which lose no record but recent checkpoints")
+            .counts(Noun::Crash)
             .fault(Event::Crash, "broker crashes"),
         Key::number("store_failures", &mut budget.store_failures, 0..=3, "Failed downloads, uploads and deletions")
             .fault(Event::StoreFailure, "failures of the object store")
@@ -60,6 +68,7 @@ pub(super) fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
             .fault(Event::LateMetadata, "brokers that lag behind the metadata log")
             .needs(true, "a closed segment"),
         Key::number("switches", &mut budget.switches, 0..=4, "Changes of remote.storage.enable")
+            .changes("remote.storage.enable")
             .fault(Event::Switch, "switches of tiering"),
         Key::number("copy_switches", &mut budget.copy_switches, 0..=4, "Changes of remote.log.copy.disable")
             .fault(Event::CopySwitch, "switches of copying"),

@@ -8,6 +8,7 @@ use crate::mutant::Mutant;
 use crate::{Compaction, Setting};
 use fencepost_engine::harness::tunable::{Tunable, mutants};
 use fencepost_engine::keys::{Key, require, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 
 /// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
@@ -41,27 +42,32 @@ impl Tunable for Compaction {
         let changes = bounds.truncations + bounds.policies > 0 || bounds.deletes_records;
         let reloads = bounds.truncations + bounds.losses > 0 || crashes;
         vec![
-            Key::number("offsets", &mut bounds.offsets, 0..=16, "Maximum log end offset"),
-            Key::number("keys", &mut bounds.keys, 1..=3, "Distinct keys"),
+            Key::number("offsets", &mut bounds.offsets, 0..=16, "Maximum log end offset").counts(Noun::Record),
+            Key::number("keys", &mut bounds.keys, 1..=3, "Distinct keys").counts(Noun::Key),
             Key::number("deletable", &mut bounds.deletable, 0..=3, "Keys that can get a tombstone"),
             Key::flag("values", &mut bounds.values, "Values are written, not only tombstones"),
             Key::flag("plain", &mut bounds.plain, "A producer without an id writes"),
-            Key::number("producers", &mut bounds.producers, 0..=2, "Producers with an id"),
-            Key::flag("idempotent", &mut bounds.idempotent, "Producers with an id use no transactions"),
-            Key::flag("empty_transactions", &mut bounds.empty_transactions, "A transaction can end without data"),
+            Key::number("producers", &mut bounds.producers, 0..=2, "Producers with an id").counts(Noun::Producer),
+            Key::flag("idempotent", &mut bounds.idempotent, "Producers with an id use no transactions")
+                .only_with("producers"),
+            Key::flag("empty_transactions", &mut bounds.empty_transactions, "A transaction can end without data")
+                .only_with("producers"),
             Key::number("protocol", &mut bounds.protocol, 1..=2, "Version of the transaction protocol")
+                .only_with("producers")
                 .kafka("transaction.version"),
             Key::flag("pairs", &mut bounds.pairs, "A batch can have two records"),
             Key::flag("unkeyed", &mut bounds.unkeyed, "Records without a key are written"),
             Key::flag("client_horizons", &mut bounds.client_horizons, "A client can write its own delete horizon")
                 .fault(Event::ClientHorizon, "delete horizons set by clients"),
-            Key::number("rolls", &mut bounds.rolls, 0..=16, "Segment rolls"),
+            Key::number("rolls", &mut bounds.rolls, 0..=16, "Segment rolls").limits(&[Noun::MergedSegment]),
             Key::flag("lagging", &mut bounds.lagging, "The high watermark rises in a separate step")
                 .fault(Event::LaggingWatermark, "a lagging high watermark"),
-            Key::number("clock", &mut bounds.clock, 1..=TICKS, "Last tick of the clock, which starts at 1"),
+            Key::number("clock", &mut bounds.clock, 1..=TICKS, "Last tick of the clock, which starts at 1")
+                .counts(Noun::PointInTime),
             Key::number("retention", &mut bounds.retention, 0..=TICKS, "Tombstone retention, in ticks")
                 .kafka("delete.retention.ms"),
             Key::optional("altered", &mut bounds.altered, 0..=TICKS, "A value that delete.retention.ms can change to")
+                .changes("delete.retention.ms")
                 .fault_if(altered.is_some(), Event::RetentionChange, "changes of delete.retention.ms")
                 .needs(true, "a value other than retention"),
             Key::number("min_lag", &mut bounds.min_lag, 0..=TICKS, "Minimum compaction lag, in ticks")
@@ -71,11 +77,13 @@ impl Tunable for Compaction {
             Key::number("dirty_percent", &mut bounds.dirty_percent, 0..=100, "Minimum dirty ratio, in per cent")
                 .kafka_as("min.cleanable.dirty.ratio", |ratio, _| percent(ratio)),
             Key::number("other", &mut bounds.other, 0..=16, "Maximum dirty batches in a second log"),
-            Key::optional("other_writes", &mut bounds.other_writes, 0..=16, "Limit on writes to the second log"),
+            Key::optional("other_writes", &mut bounds.other_writes, 0..=16, "Limit on writes to the second log")
+                .only_with("other"),
             Key::optional("patience", &mut bounds.patience, 0..=TICKS, "Ticks until a record must be cleaned"),
             Key::number("map_least", &mut bounds.map_least, 1..=16, "Smallest offset map, in keys"),
             Key::number("map_most", &mut bounds.map_most, 1..=16, "Largest offset map, in keys"),
-            Key::number("capacity", &mut bounds.capacity, 1..=16, "Batches per merged segment"),
+            Key::number("capacity", &mut bounds.capacity, 1..=16, "Batches per merged segment")
+                .limits(&[Noun::MergedSegment]),
             Key::flag("indexed", &mut bounds.indexed, "Every batch has an offset index entry"),
             Key::choice("grain", &mut bounds.grain, GRAINS, "Whether a cleaning round is one step or several"),
             Key::flag("aborts", &mut bounds.aborts, "A cleaning round can be aborted")
@@ -93,6 +101,7 @@ impl Tunable for Compaction {
             Key::number("losses", &mut bounds.losses, 0..=7, "Crashes that lose the end of the log")
                 .fault(Event::LostEnd, "losing the end of the log"),
             Key::number("policies", &mut bounds.policies, 0..=15, "Switches between compact and delete")
+                .changes("cleanup.policy")
                 .fault(Event::PolicyChange, "changes of cleanup.policy"),
             Key::number("forgets", &mut bounds.forgets, 0..=15, "Losses of the cleaner's checkpoint")
                 .fault(Event::LostCheckpoint, "losing the cleaner's checkpoint")
@@ -108,9 +117,14 @@ impl Tunable for Compaction {
             Key::flag("deletes_records", &mut bounds.deletes_records, "DeleteRecords can move the log start")
                 .fault(Event::DeleteRecords, "DeleteRecords"),
             Key::choice("reader", &mut bounds.reader, READERS, "The consumer's isolation level, if there is one")
+                .limits(&[Noun::Consumer])
                 .kafka("isolation.level"),
-            Key::number("replicas", &mut bounds.replicas, 1..=2, "Replicas").kafka("replication.factor"),
-            Key::flag("follower_cleans", &mut bounds.follower_cleans, "The follower runs its own cleaner"),
+            Key::number("replicas", &mut bounds.replicas, 1..=2, "Replicas")
+                .counts(Noun::Replica)
+                .limits(&[Noun::Broker])
+                .kafka("replication.factor"),
+            Key::flag("follower_cleans", &mut bounds.follower_cleans, "The follower runs its own cleaner")
+                .only_with("replicas=2"),
             Key::flag("elects", &mut bounds.elects, "The follower can become the leader")
                 .fault(Event::LeaderChange, "leader changes"),
             Key::flag("watch", &mut bounds.watch, "Check that tombstones and markers are eventually removed"),
@@ -118,7 +132,8 @@ impl Tunable for Compaction {
             Key::flag("snapshots", &mut bounds.snapshots, "Truncations and crashes load stored producer snapshots")
                 .fault(Event::SnapshotReload, "reloading an older producer snapshot")
                 .needs(reloads, "a segment roll, and then a truncation or a crash"),
-            Key::flag("above_watermark", &mut bounds.above_watermark, "Truncations stay above the high watermark"),
+            Key::flag("above_watermark", &mut bounds.above_watermark, "Truncations stay above the high watermark")
+                .only_with("truncations"),
             Key::flag(
                 "round_events",
                 &mut bounds.round_events,

@@ -13,6 +13,7 @@ use crate::mutant::Mutant;
 use crate::{Consumer, Setting};
 use fencepost_engine::harness::tunable::{Tunable, mutants};
 use fencepost_engine::keys::{Key, only_existing_brokers, require, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 
 const BROKERS: &[&str] = &["A", "B", "C"];
@@ -39,11 +40,16 @@ impl Tunable for Consumer {
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { clean, unclean, elected, metadata, .. } = *bounds;
         vec![
-            Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers in the cluster").kafka("replication.factor"),
+            Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers in the cluster")
+                .counts(Noun::Broker)
+                .limits(&[Noun::Replica])
+                .kafka("replication.factor"),
             Key::choice("start.epoch", &mut bounds.start.epoch, (0..=6).zip(0..), "The first leader epoch"),
-            Key::per_broker("start.ends", &mut bounds.start.ends, 8, "Log end offsets at the start, when A leads"),
+            Key::per_broker("start.ends", &mut bounds.start.ends, 8, "Log end offsets at the start, when A leads")
+                .limits(&[Noun::Record]),
             Key::flag("start.alone", &mut bounds.start.alone, "A starts as the only ISR member"),
-            Key::number("start.high", &mut bounds.start.high, 0..=8, "The first high watermark, unless start.alone"),
+            Key::number("start.high", &mut bounds.start.high, 0..=8, "The first high watermark, unless start.alone")
+                .only_with("start.alone=false"),
             Key::number("start.read", &mut bounds.start.read, 0..=8, "Records that the consumer has already read"),
             position("start.committed", &mut bounds.start.committed, "The group's committed position"),
             position("start.stored", &mut bounds.start.stored, "A position that is stored outside Kafka"),
@@ -56,23 +62,30 @@ impl Tunable for Consumer {
             Key::flag("old_brokers", &mut bounds.old_brokers, "Brokers lack OffsetsForLeaderEpoch version 3"),
             Key::choice("preferred", &mut bounds.preferred, FOLLOWERS, "The preferred read replica"),
             Key::number("clean", &mut bounds.clean, 0..=6, "Clean elections")
+                .counts(Noun::Election)
                 .fault(Event::CleanElection, "clean elections")
                 .needs(true, "a follower in the ISR; see start.alone and follows"),
             Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections")
+                .counts(Noun::Election)
                 .kafka_switch("unclean.leader.election.enable")
                 .fault(Event::UncleanElection, "unclean elections")
                 .needs(elected != 0, "a broker in elected that is outside the ISR"),
-            Key::set("elected", &mut bounds.elected, BROKERS, "Brokers that can win an unclean election"),
+            Key::set("elected", &mut bounds.elected, BROKERS, "Brokers that can win an unclean election")
+                .only_with("unclean"),
             Key::flag("late_hearing", &mut bounds.late_hearing, "A broker learns of its election in a later step")
                 .fault(Event::LateLeader, "a leader that learns of its election late")
                 .needs(clean + unclean > 0, "an election"),
             Key::per_broker("follows", &mut bounds.follows, 7, "Times that each broker catches up with the leader"),
-            Key::per_broker("appends", &mut bounds.appends, 15, "Batches that each broker appends"),
-            Key::number("batch", &mut bounds.batch, 1..=8, "Records per batch"),
-            Key::number("offsets", &mut bounds.offsets, 0..=8, "Maximum log end offset"),
+            Key::per_broker("appends", &mut bounds.appends, 15, "Batches that each broker appends")
+                .counts(Noun::NewBatch)
+                .limits(&[Noun::Record]),
+            Key::number("batch", &mut bounds.batch, 1..=8, "Records per batch")
+                .limits(&[Noun::NewBatch, Noun::Record])
+                .only_with("appends"),
+            Key::number("offsets", &mut bounds.offsets, 0..=8, "Maximum log end offset").limits(&[Noun::Record]),
             Key::number("recreations", &mut bounds.recreations, 0..=1, "Times that the topic is recreated")
                 .fault(Event::Recreation, "recreating the topic"),
-            Key::number("transactions", &mut bounds.transactions, 0..=1, "Transactions"),
+            Key::number("transactions", &mut bounds.transactions, 0..=1, "Transactions").counts(Noun::Transaction),
             Key::number("metadata", &mut bounds.metadata, 0..=15, "Metadata responses"),
             Key::number("stale", &mut bounds.stale, 0..=15, "Metadata responses that can be stale")
                 .fault(Event::StaleMetadata, "stale metadata")
@@ -83,9 +96,10 @@ impl Tunable for Consumer {
             Key::number("seeks", &mut bounds.seeks, 0..=7, "Seeks by the application")
                 .fault(Event::Seek, "seeks")
                 .needs(true, "a target that exists, such as a stored position or a reported divergence"),
-            targets("targets", &mut bounds.targets, "Positions that the application can seek to"),
+            targets("targets", &mut bounds.targets, "Positions that the application can seek to").only_with("seeks"),
             Key::number("commits", &mut bounds.commits, 0..=15, "Times that the position is committed or stored"),
-            Key::choice("committed", &mut bounds.committed, COMMITS, "The parts of the position that a commit stores"),
+            Key::choice("committed", &mut bounds.committed, COMMITS, "The parts of the position that a commit stores")
+                .only_with("commits"),
             Key::number("restarts", &mut bounds.restarts, 0..=7, "Restarts of the application")
                 .fault(Event::Restart, "application restarts"),
             Key::choice(

@@ -9,6 +9,7 @@ use crate::mutant::Mutant;
 use crate::{Fencing, Setting};
 use fencepost_engine::harness::tunable::{Tunable, mutants};
 use fencepost_engine::keys::{Key, positive, require, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 
 const RELEASES: [(&str, Option<Release>); 5] = [
@@ -37,13 +38,18 @@ impl Tunable for Fencing {
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { commits, leaves, statics, fail_overs, .. } = *bounds;
         vec![
-            Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group"),
-            Key::number("partitions", &mut bounds.topics.t, 1..=4, "Partitions of topic t"),
-            Key::number("other_partitions", &mut bounds.topics.u, 0..=3, "Partitions of a second topic, u"),
-            Key::number("targets", &mut bounds.targets, 0..=7, "Changes of the target assignment"),
-            Key::number("commits", &mut bounds.commits, 0..=15, "Offset commits per member"),
-            Key::flag("wide_commits", &mut bounds.wide_commits, "A commit covers all of the member's partitions"),
-            Key::flag("answers", &mut bounds.answers, "Commits get responses"),
+            Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group")
+                .counts(Noun::Member)
+                .limits(&[Noun::Consumer]),
+            Key::number("partitions", &mut bounds.topics.t, 1..=4, "Partitions of topic t").counts(Noun::Partition),
+            Key::number("other_partitions", &mut bounds.topics.u, 0..=3, "Partitions of a second topic, u")
+                .counts(Noun::Partition),
+            Key::number("targets", &mut bounds.targets, 0..=7, "Changes of the target assignment")
+                .counts(Noun::NewTarget),
+            Key::number("commits", &mut bounds.commits, 0..=15, "Offset commits per member").counts(Noun::Commit),
+            Key::flag("wide_commits", &mut bounds.wide_commits, "A commit covers all of the member's partitions")
+                .only_with("commits|transactions"),
+            Key::flag("answers", &mut bounds.answers, "Commits get responses").only_with("commits|transactions"),
             Key::number("give_ups", &mut bounds.give_ups, 0..=15, "Heartbeat timeouts per member")
                 .fault(Event::HeartbeatTimeout, "heartbeat timeouts"),
             Key::number("commit_give_ups", &mut bounds.commit_give_ups, 0..=15, "Commit timeouts per member")
@@ -51,7 +57,8 @@ impl Tunable for Fencing {
                 .needs(commits > 0, "commits, and a client rule that waits for their responses"),
             Key::flag("assign_step", &mut bounds.assign_step, "Taking a new partition is a separate step"),
             Key::number("fetches", &mut bounds.fetches, 0..=15, "Offset fetches per member"),
-            Key::number("transactions", &mut bounds.transactions, 0..=15, "Transactions of member a"),
+            Key::number("transactions", &mut bounds.transactions, 0..=15, "Transactions of member a")
+                .counts(Noun::Transaction),
             Key::number("fail_overs", &mut bounds.fail_overs, 0..=15, "Coordinator fail-overs")
                 .fault(Event::FailOver, "coordinator fail-overs"),
             Key::number("sessions", &mut bounds.sessions, 0..=6, "Session timeouts")

@@ -8,6 +8,7 @@ use crate::mutant::Mutant;
 use crate::{Replication, Setting};
 use fencepost_engine::harness::tunable::{Tunable, mutants};
 use fencepost_engine::keys::{Key, only_existing_brokers, positive, require, within};
+use fencepost_engine::nouns::Noun;
 use fencepost_engine::parts::bugs::Bugs;
 
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
@@ -44,6 +45,8 @@ impl Tunable for Replication {
                 1..=4,
                 "Brokers; those outside start.isr start without the partition",
             )
+            .counts(Noun::Broker)
+            .limits(&[Noun::Replica])
             .kafka("replication.factor"),
             Key::number("min_isr", &mut bounds.min_isr, 1..=4, "Minimum ISR size").kafka("min.insync.replicas"),
             Key::flag("elr", &mut bounds.elr, "The controller keeps eligible leader replicas (KIP-966)")
@@ -54,24 +57,30 @@ impl Tunable for Replication {
                 &mut bounds.start.records,
                 0..=4,
                 "Records at the start; committed if start.isr meets min_isr",
-            ),
+            )
+            .limits(&[Noun::Record]),
             Key::set("start.isr", &mut bounds.start.isr, BROKERS, "The ISR at the start"),
             Key::flag("start.checkpointed", &mut bounds.start.checkpointed, "High watermarks start checkpointed"),
-            Key::per_broker("writes", &mut bounds.writes, 4, "Records that each broker appends as the leader"),
+            Key::per_broker("writes", &mut bounds.writes, 4, "Records that each broker appends as the leader")
+                .counts(Noun::Record),
             Key::number("offsets", &mut bounds.offsets, 0..=8, "Maximum log end offset"),
             Key::number(
                 "epochs",
                 &mut bounds.epochs,
                 0..=6,
                 "Leader epoch after which the controller starts no election",
-            ),
+            )
+            .caps(Noun::Election),
             Key::number("preferred", &mut bounds.preferred, 0..=6, "Preferred leader elections")
+                .counts(Noun::Election)
                 .fault(Event::PreferredElection, "preferred leader elections")
                 .needs(elects, "broker A in the ISR while another broker leads"),
             Key::number("chosen", &mut bounds.chosen, 0..=6, "Elections of any ISR member")
+                .counts(Noun::Election)
                 .fault(Event::ChosenElection, "elections of any ISR member")
                 .needs(elects, "a follower in the ISR, and epochs above 0"),
             Key::number("unclean", &mut bounds.unclean, 0..=6, "Unclean elections, when there is no leader")
+                .counts(Noun::Election)
                 .kafka_switch("unclean.leader.election.enable")
                 .fault(Event::UncleanElection, "unclean elections")
                 .needs(
@@ -79,9 +88,12 @@ impl Tunable for Replication {
                     "every ISR member fenced or shut down while another broker runs; see fences, shutdowns and shrinks",
                 ),
             Key::number("fences", &mut bounds.fences, 0..=6, "Times that the controller fences a broker")
+                .counts(Noun::Fence)
                 .fault(Event::Fence, "fencing a live broker")
                 .needs(fenced != 0, "a broker in fenced"),
-            Key::set("fenced", &mut bounds.fenced, BROKERS, "Brokers that can be fenced"),
+            Key::set("fenced", &mut bounds.fenced, BROKERS, "Brokers that can be fenced")
+                .limits(&[Noun::Fence])
+                .only_with("fences"),
             Key::number("unfences", &mut bounds.unfences, 0..=6, "Times that the controller unfences a broker")
                 .fault(Event::Unfence, "the return of a fenced broker")
                 .needs(deactivates, "a broker that was fenced or has restarted"),
@@ -89,6 +101,7 @@ impl Tunable for Replication {
                 .kafka_switch("controlled.shutdown.enable")
                 .fault(Event::Shutdown, "controlled shutdowns"),
             Key::per_broker("crashes", &mut bounds.crashes, 6, "Crashes of each broker")
+                .counts(Noun::Crash)
                 .fault(Event::Crash, "broker crashes"),
             Key::set("stops", &mut bounds.stops, BROKERS, "Brokers that can stop cleanly instead of crashing")
                 .fault(Event::CleanStop, "clean stops")
@@ -96,7 +109,7 @@ impl Tunable for Replication {
             Key::set("damages", &mut bounds.damages, BROKERS, "Brokers whose epoch checkpoint can be damaged")
                 .fault(Event::DamagedCheckpoint, "damaged epoch checkpoints")
                 .needs(restarting & damages != 0, "crashes for the same broker, and restarts"),
-            Key::flag("restarts", &mut bounds.restarts, "A crashed broker restarts").fault_if(
+            Key::flag("restarts", &mut bounds.restarts, "A crashed broker restarts").only_with("crashes").fault_if(
                 restarting != 0,
                 Event::Restart,
                 "broker restarts",
@@ -104,7 +117,8 @@ impl Tunable for Replication {
             Key::set("lossy", &mut bounds.lossy, BROKERS, "Brokers that can lose unflushed records in a crash")
                 .fault(Event::LostRecords, "losing unflushed records")
                 .needs(restarting & lossy != 0, "a record above flushed at a broker that crashes and restarts"),
-            Key::number("flushed", &mut bounds.flushed, 0..=8, "Offset below which records survive a crash"),
+            Key::number("flushed", &mut bounds.flushed, 0..=8, "Offset below which records survive a crash")
+                .only_with("lossy"),
             Key::per_broker("fails", &mut bounds.fails, 7, "Request timeouts of each broker")
                 .fault(Event::RequestTimeout, "request timeouts")
                 .needs(true, "a broker that fetches as a follower"),
@@ -116,7 +130,8 @@ impl Tunable for Replication {
                 .needs(true, "a follower"),
             Key::flag("checkpoints", &mut bounds.checkpoints, "Running brokers checkpoint the high watermark"),
             Key::number("batch", &mut bounds.batch, 1..=255, "Metadata records that a broker applies at once"),
-            Key::set("pairs", &mut bounds.pairs, BROKERS, "Brokers that append batches of two records"),
+            Key::set("pairs", &mut bounds.pairs, BROKERS, "Brokers that append batches of two records")
+                .only_with("writes"),
             Key::set("old_formats", &mut bounds.old_formats, BROKERS, "Brokers whose records have no leader epoch"),
             Key::set("moves", &mut bounds.moves, BROKERS, "Brokers that move their replica to another disk")
                 .fault(Event::Move, "moves to another disk"),
@@ -141,7 +156,8 @@ impl Tunable for Replication {
                 &mut bounds.unnoticed,
                 BROKERS,
                 "Followers that can restart before the controller notices a crash",
-            ),
+            )
+            .only_with("crashes"),
             Key::flag(
                 "settles",
                 &mut bounds.settles,
@@ -151,17 +167,20 @@ impl Tunable for Replication {
                 "clean_starts",
                 &mut bounds.clean_starts,
                 "A broker that stopped cleanly stays eligible when it registers again",
-            ),
+            )
+            .only_with("stops"),
             Key::flag(
                 "idle_checkpoints",
                 &mut bounds.idle_checkpoints,
                 "Running brokers also checkpoint an unchanged high watermark",
-            ),
+            )
+            .only_with("checkpoints"),
             Key::flag(
                 "counts_epochs",
                 &mut bounds.counts_epochs,
                 "No leader epoch is reserved for a restart, and a registration that needs a seventh is dropped",
-            ),
+            )
+            .only_with("crashes"),
         ]
     }
 
