@@ -36,6 +36,7 @@ mod output;
 mod question_file;
 mod record;
 pub mod render;
+mod report;
 mod request;
 mod route;
 mod settings;

@@ -53,6 +53,10 @@ pub mod export {
     pub use crate::export::{ExportError, Options, Report, export};
 }
 
+pub mod report {
+    pub use crate::report::{rewritten, schema};
+}
+
 pub mod trace {
     pub use crate::render::trace::{Source, StoredError, fits, read, source_of, yaml};
 }

@@ -18,10 +18,15 @@ fi
 program=${INPUT_PROGRAM:-$(install_program model)}
 out=${INPUT_OUT:?}
 codes=()
+with_costs=()
 
 # report NAME ARGUMENT...: a failure does not stop the later commands.
 report() {
-  quoted "$program" "${@:2}" "--junit=$out/$1.xml" "--markdown=$out/$1.md" || codes+=($?)
+  local files=("--junit=$out/$1.xml" "--markdown=$out/$1.md") json=$out/$1.json
+  [[ " $* " =~ \ --(json|report)[\ =] ]] || files+=("--json=$json")
+  quoted "$program" "${@:2}" "${files[@]}" || codes+=($?)
+  # A cost has no question file, so its page comes from the report.
+  ! grep -qs '"cost": {' "$json" || with_costs+=("$json")
   [ ! -f "$out/$1.md" ] || cat "$out/$1.md" >>"$GITHUB_STEP_SUMMARY"
 }
 
@@ -42,6 +47,7 @@ for number in "${!hunts[@]}"; do
   report "${saved##*/}" hunt "${words[@]}" "--save=$saved"
   add_saved "$saved"
 done
+questions+=("${with_costs[@]}")
 if [ "${#questions[@]}" != 0 ]; then
   quoted "$program" gallery "${questions[@]}" "--out=$out/gallery" || echo "::warning::The gallery is missing or incomplete."
 fi

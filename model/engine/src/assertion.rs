@@ -13,7 +13,7 @@ use fencepost_fixtures::program::counted;
 use super::protocol::Protocol;
 use super::world::ActionOf;
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, serde::Deserialize, schemars::JsonSchema)]
 pub struct FailedAssertion {
     /// Empty if the panic did not come from a path.
     pub configuration: String,

@@ -117,9 +117,9 @@ pub(crate) fn sample<P: Protocol>(world: &World<P>, walks: &[Indices], random: &
 }
 
 /// A fair run that does not meet a goal.
-#[derive(serde::Serialize)]
+#[derive(Clone, Debug, serde::Serialize, serde::Deserialize, schemars::JsonSchema)]
 pub struct Stall {
-    pub goal: &'static str,
+    pub goal: String,
     pub rounds: usize,
     /// The different steps of the last two periods, in the order of their first occurrence.
     pub repeated_steps: Vec<String>,
@@ -135,5 +135,10 @@ pub(crate) fn describe<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> 
         state.clone_from(next);
     });
     let End::Unmet(goal) = end else { return None };
-    Some(Stall { goal, rounds, repeated_steps: repeated.into_iter().collect(), last_state: format!("{state:#?}") })
+    Some(Stall {
+        goal: goal.to_owned(),
+        rounds,
+        repeated_steps: repeated.into_iter().collect(),
+        last_state: format!("{state:#?}"),
+    })
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::path::Indices;
 
 /// The reason why a search stopped before it was complete.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, schemars::JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum StopReason {
     /// The user pressed Ctrl-C.

@@ -278,7 +278,7 @@ pub struct Configuration<P> {
 }
 
 /// The parameters of a sample by random walks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, schemars::JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Walks {
     /// The seed of the random number generator.

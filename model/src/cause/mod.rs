@@ -43,7 +43,7 @@ pub(crate) use mistake::{Fix, Mistake, ViolatingPath};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;
-pub(crate) use words::Length;
+pub(crate) use words::{CauseKeys, Length};
 
 use fencepost_bugs::KafkaRelease;
 

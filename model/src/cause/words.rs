@@ -1,6 +1,7 @@
 //! A cause in words, as a name, and as the keys of a JSON report.
 
-use serde_json::{Value, json};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use super::{Cause, Diagnosis, Repair};
 
@@ -66,19 +67,44 @@ impl Diagnosis {
         let has_name = !self.came_later && !matches!(self.cause, Cause::Several | Cause::Unknown);
         bug.or_else(|| has_name.then(|| self.name()))
     }
+}
 
-    /// The keys that the reports of `check` and `hunt` share. Those that do not apply are null.
-    pub(crate) fn keys(&self) -> [(&'static str, Value); 6] {
-        let known = self.known().unwrap_or(&Cause::Unknown);
-        let bug = known.kafka_bug().filter(|bug| self.undone.is_none() || !bug.is_withdrawn());
-        [
-            ("cause", json!((!self.came_later).then(|| self.name()))),
-            ("came_later", json!(self.came_later.then_some(true))),
-            ("finding", json!(known.reported_finding().map(|finding| finding.name))),
-            ("kafka_bug", json!(bug.map(|bug| &bug.name))),
-            ("known_limit", json!(known.limit().map(|limit| &limit.cause))),
-            ("permitted", json!(known.permitted())),
-        ]
+/// The keys of a JSON report that name a cause.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub(crate) struct CauseKeys {
+    /// The cause's name, or else the property's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) cause: Option<String>,
+    /// True if the cause came into Kafka after the release that was checked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) came_later: Option<bool>,
+    /// The name of our finding.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) finding: Option<String>,
+    /// The id of a bug in Kafka's history.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) kafka_bug: Option<String>,
+    /// The description of a known limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) known_limit: Option<String>,
+    /// The situation in which the settings permit the violation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) permitted: Option<String>,
+}
+
+impl CauseKeys {
+    pub(crate) fn of(diagnosis: &Diagnosis) -> Self {
+        let known = diagnosis.known().unwrap_or(&Cause::Unknown);
+        let bug = known.kafka_bug().filter(|bug| diagnosis.undone.is_none() || !bug.is_withdrawn());
+        Self {
+            cause: (!diagnosis.came_later).then(|| diagnosis.name()),
+            came_later: diagnosis.came_later.then_some(true),
+            finding: known.reported_finding().map(|finding| finding.name.to_owned()),
+            kafka_bug: bug.map(|bug| bug.name.to_owned()),
+            known_limit: known.limit().map(|limit| limit.cause.to_owned()),
+            permitted: known.permitted().map(str::to_owned),
+        }
     }
 }
 

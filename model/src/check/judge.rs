@@ -149,6 +149,7 @@ impl Judge<'_> {
             simulated: run.instance.walks(),
             seconds: run.results.seconds + seconds,
             memory_bytes: counted.cost.memory_bytes,
+            ..Verdict::default()
         }
     }
 
@@ -192,6 +193,7 @@ impl Judge<'_> {
             simulated: run.instance.walks(),
             seconds: shortest.cost.seconds,
             memory_bytes: shortest.cost.memory_bytes,
+            ..Verdict::default()
         }
     }
 }

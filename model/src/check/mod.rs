@@ -12,6 +12,7 @@
 //! | `experiments` | the further searches that a question's verdict needs |
 //! | `judge` | decides each run's verdict, and starts no search |
 //! | [`verdict`] | the lines of the report, and the comparison with the matrix |
+//! | `details` | the further keys of those lines in JSON |
 //! | [`outcome`] | the judged runs |
 //! | [`counterexample`] | a violation in short |
 //! | `causes` | the causes that a question file expects |
@@ -25,6 +26,7 @@
 pub(crate) mod causes;
 mod confirmation;
 pub(crate) mod counterexample;
+mod details;
 pub(crate) mod effects;
 pub(crate) mod elsewhere;
 mod experiments;

@@ -14,9 +14,9 @@ use fencepost_fixtures::program::printable;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{ModelInstance, Registry};
 use fencepost_run::ledger::Conclusion;
-use serde_json::{Value, json};
 
 use super::counterexample::Counterexample;
+use super::details::{OfRun, OfViolation};
 use super::judge::Judgement;
 use super::own::OwnCheck;
 use super::plan::{Expects, Job, Plan};
@@ -280,80 +280,26 @@ impl CheckResult {
         ledger.close()
     }
 
-    /// The contents of the `--report` file.
-    pub(crate) fn json(&self) -> Value {
-        let (mut json, conclusion) = (json!(self.report), self.conclusion());
-        json["exit_code"] = json!(conclusion.exit_code());
-        json["version"] = json!(env!("CARGO_PKG_VERSION"));
-        json["not_run"] = json!(self.plan.not_run);
-        if !self.plan.assumptions.is_empty() {
-            json["assumptions"] = json!(self.plan.assumptions);
-        }
-        let mut lines = json["verdicts"].as_array_mut().expect("they are a list").iter_mut();
+    /// The report with all its details.
+    pub(crate) fn detailed_report(&self) -> Report {
+        let conclusion = self.conclusion();
+        let mut verdicts = Vec::new();
         for run in self.runs() {
-            let summary = lines.next().expect("every run has a summary");
-            summary["engine"] = json!(<&str>::from(run.decider));
-            if let Some(properties) = &run.unviolated {
-                summary["exercised"] = json!(properties.exercised);
-                summary["not_exercised"] = json!(properties.not_exercised);
-                summary["not_checked"] = json!(properties.unchecked);
-                summary["conclusion"] = json!(if properties.sampled { "not violated" } else { "holds" });
-                summary["impossible_faults"] = json!(properties.impossible);
-                if let Some(seen) = &properties.observed {
-                    summary["occurred_faults"] = json!(seen.words(&|fault| seen.has(fault)));
-                    summary["absent_faults"] = json!(properties.absent(&|_| true));
-                }
-            }
-            for (id, findings) in run.broken_elsewhere() {
-                summary["broken_by_findings"][id] = json!(findings);
-            }
-            if let Some(asked) = run.own().and_then(|own| own.asked.as_ref()) {
-                summary["asked"] = json!(asked);
-            }
-            if let Some(story_report) = &run.story_report {
-                summary["story"] = story_report.json();
-            }
-            if let Some(file) = run.file() {
-                summary["file"] = json!(file.display().to_string());
-            }
-            if let Some(advice) = conclusion.untested(&run.heading()) {
-                summary["untested"] = json!(advice);
-            }
-            if !run.judged.warnings.is_empty() {
-                summary["warnings"] = json!(run.judged.warnings);
-            }
-            if let notes @ [_, ..] = &run.notes(&|one| Some(one.text.clone()))[..] {
-                summary["notes"] = json!(notes);
-            }
-            if let Some(depth) = run.complete_depth() {
-                summary["complete_depth"] = json!(depth);
-            }
-            if let Some(failed) = &run.failed_assertion {
-                summary["failed_assertion"] = json!(failed);
-            }
-            for key in run.bounds() {
-                summary["bounds"][&key.name] = key.value.clone();
-            }
-            for (id, line) in run.judged.verdicts[1..].iter().map(|one| one.property.as_str()).zip(&mut lines) {
-                line["name"] = json!(run.property_name(id));
-                if run.is_sampled(id) || run.decider == Decider::Walks {
-                    line["shortest"] = json!(false);
-                }
-                add_cause(line, run.causes.get(id));
+            verdicts.push(Verdict { of_run: OfRun::new(run, &conclusion), ..run.summary().clone() });
+            for line in &run.judged.verdicts[1..] {
+                verdicts.push(Verdict { of_violation: OfViolation::new(run, &line.property), ..line.clone() });
             }
         }
-        json
+        Report {
+            verdicts,
+            not_run: self.plan.not_run.clone(),
+            assumptions: self.plan.assumptions.clone(),
+            ..self.report.clone()
+        }
     }
 }
 
 /// The run that was planned for `config`, or else one with its name.
 pub(super) fn run_of<'a>(runs: &'a [Run], config: &ResolvedConfig) -> Option<&'a Run> {
     runs.iter().filter(|run| run.job.fills(config)).min_by_key(|run| !Arc::ptr_eq(&run.instance, &config.instance))
-}
-
-/// Adds the keys that name a cause.
-pub(super) fn add_cause(line: &mut Value, diagnosis: Option<&Diagnosis>) {
-    for (key, value) in diagnosis.into_iter().flat_map(Diagnosis::keys).filter(|(_, value)| !value.is_null()) {
-        line[key] = value;
-    }
 }

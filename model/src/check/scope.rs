@@ -12,7 +12,6 @@ use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::terms;
 use fencepost_registry::{ModelInstance, Registry};
-use serde::Serialize;
 
 const LEAN: &str = "by the lean search";
 const BEYOND_ROWS: &str = "without --alternatives";
@@ -98,7 +97,6 @@ pub(crate) struct Unviolated {
 }
 
 /// Properties that were not checked in some reachable states.
-#[derive(Serialize)]
 pub(crate) struct Unchecked {
     /// The situation in which the properties were not checked, such as "after an unclean election".
     pub(crate) when: &'static str,

@@ -7,10 +7,9 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::program;
 use fencepost_engine::runs::Shortest;
 use fencepost_registry::{ModelInstance, Registry};
-use serde_json::{Value, json};
 
 use super::Options;
-use super::outcome::{Run, add_cause};
+use super::outcome::Run;
 use super::own::Expected;
 use super::plan::Job;
 use super::schedule::{Item, Results, collect};
@@ -41,22 +40,19 @@ pub(crate) struct StoryReport {
 }
 
 /// The result of the story under a weaker assumption. It does not change the exit code.
-#[derive(serde::Serialize)]
 pub(crate) struct Variation {
     /// `timing` or `unconditional`.
-    name: &'static str,
+    pub(super) name: &'static str,
     /// The properties that fail only there, the most harmful first.
     pub(crate) violated: Vec<&'static str>,
     /// True if every run was told to its end.
-    complete: bool,
+    pub(super) complete: bool,
     pub(crate) text: String,
     /// The command that shows the first violation.
     pub(crate) command: Option<String>,
     /// The cause of the first violation.
-    #[serde(skip)]
     pub(crate) cause: Option<Diagnosis>,
     /// True if the search was cut short without a result. Only the JSON and `--verbose` report that.
-    #[serde(skip)]
     pub(crate) is_undecided: bool,
 }
 
@@ -126,22 +122,6 @@ impl StoryReport {
     /// What the story does without the conditions that it has left, if that was tried.
     pub(crate) fn without_conditions(&self) -> Option<&String> {
         self.variations.iter().find(|one| one.name == "unconditional" && !one.is_undecided).map(|one| &one.text)
-    }
-
-    pub(super) fn json(&self) -> Value {
-        let stop = |stop: &Option<Impossible>| stop.as_ref().map(|one| json!({"step": one.step, "reason": one.text}));
-        let variation = |one: &Variation| {
-            let mut json = json!(one);
-            add_cause(&mut json, one.cause.as_ref());
-            json
-        };
-        json!({
-            "timing": self.story.timing.to_string(),
-            "impossible": stop(&self.impossible),
-            "limit": stop(&self.limit),
-            "variations": self.variations.iter().map(variation).collect::<Vec<_>>(),
-            "left_out": self.story.left_out,
-        })
     }
 
     /// Plays a story that has passed with any timing, and without the conditions that it has left.

@@ -8,17 +8,19 @@ use fencepost_engine::protocol::{Tier, Walks};
 use fencepost_registry::Entry;
 use fencepost_run::ledger::{Cause, Ledger};
 use indexmap::IndexMap;
-use serde::Serialize;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use crate::matrix::{Matrix, Row};
 
 use super::Options;
+use super::details::{OfRun, OfViolation};
 use super::outcome::Run;
 use super::schedule::Decider;
 use super::spread::Spread;
 
 /// The expected or actual result of a property in one configuration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Answer {
     /// The property holds in every state.
@@ -28,6 +30,7 @@ pub enum Answer {
     /// The search stopped early, so the result is not known.
     Cut(StopReason),
     /// The matrix has no row for the configuration.
+    #[default]
     Unknown,
 }
 
@@ -43,7 +46,8 @@ impl fmt::Display for Answer {
 }
 
 /// One line of the report. It covers either one failing property or all remaining properties of a configuration.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
 pub struct Verdict {
     /// The configuration's name.
     pub configuration: String,
@@ -83,6 +87,10 @@ pub struct Verdict {
     pub seconds: f64,
     /// The resident memory of the process at the end of the search, in bytes.
     pub memory_bytes: u64,
+    #[serde(flatten)]
+    pub(super) of_run: OfRun,
+    #[serde(flatten)]
+    pub(super) of_violation: OfViolation,
 }
 
 impl Verdict {
@@ -98,10 +106,10 @@ impl Verdict {
 }
 
 /// A coverage problem: a label or property antecedent that is never reached, or whose coverage differs from the matrix.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Dead {
     /// The protocol's name.
-    pub protocol: &'static str,
+    pub protocol: String,
     /// A one-sentence description of the problem.
     pub message: String,
     /// True if `--bless` resolves the problem by recording it in the matrix.
@@ -109,7 +117,7 @@ pub struct Dead {
 }
 
 /// The statistics of one process in a distributed check.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub struct Place {
     /// The process's index in the hosts file.
     pub process: usize,
@@ -124,7 +132,9 @@ pub struct Place {
 }
 
 /// The complete result of `check`.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[schemars(rename = "Check")]
 pub struct Report {
     /// The verdicts, in the order of the configurations.
     pub verdicts: Vec<Verdict>,
@@ -149,6 +159,11 @@ pub struct Report {
     pub blessing: bool,
     /// The matrix files that `--bless` changed.
     pub blessed: Vec<String>,
+    /// The large configurations that match the arguments but need `--all`.
+    pub not_run: Vec<String>,
+    /// What the models of the named Kafka releases assume.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub assumptions: Vec<String>,
 }
 
 impl Report {
@@ -266,7 +281,11 @@ impl Dead {
     ) -> Vec<Self> {
         let mut dead = Vec::new();
         let mut tell = |message: String, blessable: bool| {
-            dead.push(Self { protocol: entry.name, message: format!("{}: {message}", entry.name), blessable });
+            dead.push(Self {
+                protocol: entry.name.to_owned(),
+                message: format!("{}: {message}", entry.name),
+                blessable,
+            });
         };
         if options.all {
             for label in unmet_labels(of_protocol.clone(), true) {

@@ -30,6 +30,7 @@ use crate::output::reports::{Rendered, Reports};
 use crate::question_file;
 use crate::render::check::ci;
 use crate::render::check::summary::Summary;
+use crate::report::Report;
 use crate::request::expectations::with_causes;
 use crate::request::limits::{LimitArgs, threads};
 use crate::request::overrides::Overrides;
@@ -184,7 +185,7 @@ impl Arguments {
         let summary = Summary::new(&outcome, self.verbose);
         let text = if self.format == Format::Summary { summary.text() } else { summary.table() };
         reports.publish(&text, None, || Rendered {
-            json: outcome.json(),
+            json: Report::of_check(&outcome),
             junit: ci::junit(&summary),
             markdown: ci::markdown(&summary),
         })?;

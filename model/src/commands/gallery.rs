@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Instant;
 use std::{fs, io};
 
 use clap::Args;
@@ -20,7 +21,7 @@ use crate::explorer::catalogue::{Counterexample, counterexamples, linked_finding
 use crate::explorer::manual;
 use crate::explorer::own::{OwnPages, PlainRun};
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
-use crate::explorer::report::is_report;
+use crate::explorer::report::{Reader, is_report};
 use crate::render::check::scope;
 use crate::request::limits::{CUT_SHORT, LimitArgs};
 use crate::request::overrides::Overrides;
@@ -31,6 +32,7 @@ use crate::route::{Proposal, bugs_named};
 use crate::story::Story;
 use crate::terminal::{print, warn};
 
+const ERROR: u8 = 2;
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
 
 #[derive(Debug, Args)]
@@ -60,12 +62,18 @@ impl Arguments {
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
         let limits = self.limits.without_signals();
         let (mut questions, stored) = self.select(is_whole, limits.clone(), registry)?;
+        // Each question gets its pages, because its search may have used up the time. The others get what is left.
+        let answered = questions.pages.counterexamples.len();
         reports.iter().try_for_each(|report| questions.read(Path::new(report)))?;
         let Questions { pages: own, mut is_cut, .. } = questions;
-        let (pages, mut entries) = (Pages::new(Mode::Static, registry), own.counterexamples);
-        let mut texts = entries.iter().map(|entry| pages.counterexample(entry)).collect::<Result<Vec<_>, _>>()?;
-        let wanted = entries.len() + stored.len();
-        for entry in stored.into_iter().take_while(|_| limits.stopped().is_none()) {
+        let pages = Pages::new(Mode::Static, registry);
+        let wanted = own.counterexamples.len() + own.left_out + stored.len();
+        let mut entries = Vec::new();
+        let mut texts = Vec::new();
+        for entry in own.counterexamples.into_iter().chain(stored) {
+            if entries.len() >= answered && limits.stopped().is_some() {
+                break;
+            }
             texts.push(pages.counterexample(&entry)?);
             entries.push(entry);
         }
@@ -77,7 +85,8 @@ impl Arguments {
         let listed = listed_findings(&entries, complete);
         let findings = linked_findings(&entries, &listed);
         // The index comes first, because it marks the directory as a gallery if the run is interrupted.
-        let mut files = vec![("index.html".to_owned(), pages.index((&entries, &own.plain), &listed, complete, None))];
+        let index = pages.index((&entries, &own.plain), &own.headlines, &listed, complete, None);
+        let mut files = vec![("index.html".to_owned(), index)];
         files.extend(findings.iter().map(|one| (manual::file(one), pages.finding(one, &findings, &entries))));
         files.extend(entries.iter().map(|entry| format!("{}.html", entry.slug)).zip(texts));
         files.extend(own.plain.iter().filter_map(|run| Some((format!("{}.html", run.slug), pages.plain(run)?))));
@@ -88,6 +97,16 @@ impl Arguments {
         folder.save_manifest()?;
         written?;
         print(format!("Wrote {count}. Open {}\n", self.out.join("index.html").display()))?;
+        // The pages of a run that ended with an error, or was cut short, may lack violations.
+        let has_exit_code = |code| own.headlines.iter().any(|headline| headline.exit_code == code);
+        if has_exit_code(ERROR) {
+            warn("a report's run has ended with an error, or did not test all that it was given");
+            return Ok(ERROR);
+        }
+        if has_exit_code(CUT_SHORT) {
+            warn("a report's run was cut short");
+            is_cut = true;
+        }
         Ok(if is_cut { CUT_SHORT } else { 0 })
     }
 
@@ -201,8 +220,12 @@ impl<'a> Questions<'a> {
 
     /// Adds the violations of a JSON report.
     pub(super) fn read(&mut self, report: &Path) -> Result<(), CliError> {
-        let added = self.pages.add_report(report, &|| self.limits.stopped().is_none(), self.registry);
-        added.map_err(|error| CliError::Invalid(format!("{}: {error}", report.display())))
+        // Naming the causes must leave time to write their pages.
+        let now = Instant::now();
+        let deadline = self.limits.deadline.map(|end| now + end.saturating_duration_since(now) / 2);
+        let limits = &Limits { deadline, ..self.limits.clone() };
+        let read = Reader { pages: &mut self.pages, file: report, limits, registry: self.registry }.read();
+        read.map_err(|error| CliError::Invalid(format!("{}: {error}", report.display())))
     }
 
     fn play(&mut self, check: &OwnCheck, story: &Story) -> Result<(), CliError> {

@@ -9,13 +9,15 @@ use clap::Args;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
 use fencepost_registry::config::key_and_value;
-use fencepost_run::ledger::{Cause, Conclusion};
+use fencepost_run::ledger::Conclusion;
 use fencepost_run::{OutputFolder, Outputs};
 
 use crate::error::CliError;
-use crate::hunt::{FailOn, Hunt, HuntResult, Label, Options, conclusion, ledger_of, report};
-use crate::output::reports::Reports;
+use crate::hunt::json::HuntVerdict;
+use crate::hunt::{FailOn, Hunt, HuntResult, Label, Options, conclusion, report};
+use crate::output::reports::{Rendered, Reports};
 use crate::output::saving::{Checker, save};
+use crate::report::{Found, Report};
 use crate::request::hunted::Hunted;
 use crate::request::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use crate::request::overrides::warn_of_conflicts;
@@ -25,7 +27,9 @@ use crate::terminal::{print, warn};
 
 /// The time after the limit in which the last violation may still be shrunk.
 const SHRINKING: Duration = Duration::from_secs(60);
-/// Without an effort, the search leaves half of the time limit for the checks of `--save`, and at most this.
+/// The default time of one hunt without an effort.
+const HUNTING: Duration = Duration::from_secs(60);
+/// Without an effort, the searches leave half of the time limit for the checks of `--save`, and at most this per hunt.
 const SAVING: Duration = Duration::from_secs(60);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 
@@ -85,7 +89,7 @@ pub(super) struct Arguments {
     /// Stop after about N CPU-seconds of counted work; one seed then gives the same report on any machine
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Limits")]
     effort: Option<u32>,
-    /// Stop after this many seconds, also in --save; with --effort, that exits with 4 [default: 60, 120 with --save, or 600 plus 20 times the effort]
+    /// Stop the whole run after this many seconds, including --save; with --effort, that exits with 4 [default: for every design 60, 120 with --save, or 600 plus 20 times the effort]
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..), help_heading = "Limits")]
     time_limit: Option<u64>,
     /// Stop as soon as this cause is found: `new` for any new one, or the name of a bug, a mutant or a property
@@ -99,98 +103,144 @@ pub(super) struct Arguments {
     memory_limit: u64,
 }
 
-/// Each hunt's outcome, what each has left of its time limit, and the folder of `--save`.
-type Finished<'a> = (Vec<HuntResult>, Vec<Duration>, Option<OutputFolder<'a>>);
+/// A design, and the effort that its hunt gets.
+struct Task {
+    hunted: Hunted,
+    effort: Option<u64>,
+}
+
+/// The ends of the process's one time limit. `None` is too far away to reach.
+struct Deadlines {
+    searches: Option<Instant>,
+    /// Later than that if `--save` needs time.
+    run: Option<Instant>,
+}
+
+/// What the searches leave to the rest of the command.
+struct Finished<'a> {
+    outcomes: Vec<HuntResult>,
+    deadline: Option<Instant>,
+    /// The folder of `--save`.
+    folder: Option<OutputFolder<'a>>,
+    /// The first failed write to standard output. The reports still get the results.
+    print_error: Option<CliError>,
+}
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
+        let start = Instant::now();
         let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one)).collect();
         self.files.extend(files.into_iter().map(PathBuf::from));
         let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
         let files = self.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let reports = Reports::claim(paths, &mut Outputs::reading(files))?;
-        let mut printed = Ok(());
-        let hunted = self.hunt_all(registry, &reports, &mut |text| {
-            printed = std::mem::replace(&mut printed, Ok(())).and(print(text));
-        });
-        let (outcomes, times, folder) =
-            hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
-        let written =
-            reports.write([&|| report::json(&outcomes), &|| report::junit(&outcomes), &|| report::markdown(&outcomes)]);
-        let mut cut = None;
-        if let Some(folder) = folder.zip(self.save.as_deref()) {
-            let limits = LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits();
-            cut = save(&outcomes, &times, folder, &Checker::new(registry, threads(self.threads), limits))?;
-        }
-        written?;
-        printed?;
-        print(report::result(&outcomes))?;
-        let mut ledger = ledger_of(&outcomes);
-        // Without an effort, the time limit is the hunt's normal end.
-        if let Some(cut) = cut.filter(|cut| *cut != StopReason::Time || self.effort.is_some()) {
-            warn(&format!("the checks of --save were cut short ({cut})"));
-            ledger.mark(Cause::Lost);
-        }
-        Ok(ledger.close())
+        let finished = self.hunt_all(start, registry, &reports);
+        let Finished { mut outcomes, deadline, folder, print_error } =
+            finished.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
+        let saved = folder.map_or(Ok(()), |folder| self.save_files(&mut outcomes, folder, deadline, registry));
+        reports.publish(&report::result(&outcomes), print_error.or(saved.err()), || Rendered {
+            json: Report::of_hunts(&outcomes),
+            junit: report::junit(&outcomes),
+            markdown: report::markdown(&outcomes),
+        })?;
+        Ok(conclusion(&outcomes))
     }
 
-    /// Prints each hunt's result as soon as it ends. Also returns what each has left of its time limit.
-    fn hunt_all(
-        &self,
-        registry: &Registry,
-        reports: &Reports,
-        print: &mut dyn FnMut(String),
-    ) -> Result<Finished<'_>, CliError> {
-        let (mut hunts, effort) = (Vec::new(), self.effort.map(u64::from));
+    fn tasks(&self, registry: &Registry) -> Result<Vec<Task>, CliError> {
+        let effort = self.effort.map(u64::from);
+        let mut tasks = Vec::new();
         for mut hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
-            let more = if self.more_events { hunted.with_more_events(registry)? } else { None };
-            // A model without such events gets the second hunt's effort in its only one.
-            let rest = effort.map(|effort| effort.div_ceil(2)).filter(|_| self.more_events);
-            hunts.push((hunted, effort.map(|effort| effort + rest.filter(|_| more.is_none()).unwrap_or(0))));
-            hunts.extend(more.map(|more| (more, rest)));
+            if !self.more_events {
+                tasks.push(Task { hunted, effort });
+                continue;
+            }
+            let half = effort.map(|effort| effort.div_ceil(2));
+            if let Some(more) = hunted.with_more_events(registry)? {
+                tasks.extend([Task { hunted, effort }, Task { hunted: more, effort: half }]);
+            } else {
+                // A model without such events gets the second hunt's effort in its only one.
+                tasks.push(Task { hunted, effort: effort.zip(half).map(|(effort, half)| effort + half) });
+            }
         }
+        Ok(tasks)
+    }
+
+    /// Prints each hunt's result as soon as it ends.
+    fn hunt_all(&self, start: Instant, registry: &Registry, reports: &Reports) -> Result<Finished<'_>, CliError> {
+        let tasks = self.tasks(registry)?;
         // A wrong key must not cost the hunts before it.
-        hunts.iter().try_for_each(|(hunted, effort)| self.prepare(hunted, *effort, registry).map(drop))?;
-        let (mut outcomes, folder) = (Vec::new(), self.save.as_deref().map(OutputFolder::open).transpose()?);
-        let mut times = Vec::new();
-        for (hunted, effort) in hunts {
-            let start = Instant::now();
-            let (hunt, limits) = self.prepare(&hunted, effort, registry)?;
+        for task in &tasks {
+            self.prepare(task, None, registry)?;
+        }
+        let folder = self.save.as_deref().map(OutputFolder::open).transpose()?;
+        let deadlines = self.deadlines(start, &tasks);
+        let mut finished = Finished { outcomes: Vec::new(), deadline: deadlines.run, folder, print_error: None };
+        for (index, task) in tasks.iter().enumerate() {
+            // A hunt with an effort ends by itself. Any other takes its share of the time that is left.
+            let sharing = if task.effort.is_some() { 1 } else { tasks.len() - index };
+            let (hunt, limits) = self.prepare(task, deadlines.searches.map(|end| share(end, sharing)), registry)?;
             warn_of_conflicts(&self.set, &hunt.design);
-            let outcome = watch(hunt, hunted.label, limits.clone(), reports);
-            print(format!("{}{}", if outcomes.is_empty() { "" } else { "\n" }, report::text(&outcome, self.verbose)));
+            let outcome = watch(hunt, task.hunted.label.clone(), limits.clone(), reports);
+            let gap = if index == 0 { "" } else { "\n" };
+            if let Err(error) = print(format!("{gap}{}", report::text(&outcome, self.verbose))) {
+                finished.print_error.get_or_insert(error.into());
+            }
             // A pass needs every hunt, even after the cause of --until.
-            let has_failed = conclusion(std::slice::from_ref(&outcome)).exit_code() != 0;
+            let has_failed = outcome.conclusion().exit_code() != 0;
             let is_over = has_failed && (outcome.has_found_wanted || limits.interrupted.load(Ordering::Relaxed));
-            outcomes.push(outcome);
-            times.push(self.time_limit(effort).saturating_sub(start.elapsed()));
+            finished.outcomes.push(outcome);
             if is_over {
                 break;
             }
         }
-        Ok((outcomes, times, folder))
+        Ok(finished)
     }
 
-    /// The time for one hunt and the checks of its files.
-    fn time_limit(&self, effort: Option<u64>) -> Duration {
-        let default =
-            effort.map_or(60 + self.save.as_ref().map_or(0, |_| SAVING.as_secs()), |effort| 600 + 20 * effort);
-        Duration::from_secs(self.time_limit.unwrap_or(default))
+    fn deadlines(&self, start: Instant, tasks: &[Task]) -> Deadlines {
+        let saving = if self.save.is_some() && self.effort.is_none() { SAVING } else { Duration::ZERO };
+        let default = |task: &Task| match task.effort {
+            Some(effort) => Duration::from_secs(600 + 20 * effort),
+            None => HUNTING + saving,
+        };
+        let time = self.time_limit.map_or_else(|| tasks.iter().map(default).sum(), Duration::from_secs);
+        let reserved = tasks.iter().map(|_| saving).sum::<Duration>().min(time / 2);
+        Deadlines { searches: start.checked_add(time.saturating_sub(reserved)), run: start.checked_add(time) }
     }
 
-    /// The time limit starts now.
+    /// A hunt whose files could not all be checked is cut short.
+    fn save_files(
+        &self,
+        outcomes: &mut [HuntResult],
+        folder: OutputFolder<'_>,
+        deadline: Option<Instant>,
+        registry: &Registry,
+    ) -> Result<(), CliError> {
+        let root = self.save.as_deref().expect("--save has opened the folder");
+        let cuts = save(outcomes, folder, root, &Checker::new(registry, threads(self.threads), self.limits(deadline)))?;
+        for (outcome, cut) in outcomes.iter_mut().zip(cuts) {
+            // Without an effort, the time limit is the hunt's normal end.
+            if let Some(cut) = cut
+                && (cut != StopReason::Time || self.effort.is_some())
+            {
+                outcome.cut.get_or_insert(format!("the checks of --save were cut short ({cut})"));
+            }
+        }
+        Ok(())
+    }
+
+    fn limits(&self, deadline: Option<Instant>) -> Limits {
+        Limits { deadline, ..LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits() }
+    }
+
     fn prepare<'a>(
         &self,
-        hunted: &Hunted,
-        effort: Option<u64>,
+        Task { hunted, effort }: &Task,
+        deadline: Option<Instant>,
         registry: &'a Registry,
     ) -> Result<(Hunt<'a>, Limits), CliError> {
         let mut question = hunted.question.clone();
         question.unconditional |= self.unconditional;
-        let time = self.time_limit(effort);
-        let reserved = if self.save.is_some() && effort.is_none() { SAVING.min(time / 2) } else { Duration::ZERO };
-        let limits = LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits();
-        let limits = Limits { deadline: Instant::now().checked_add(time.saturating_sub(reserved)), ..limits };
+        let limits = self.limits(deadline);
         let options = Options {
             seed: self.seed,
             threads: threads(self.threads),
@@ -210,6 +260,12 @@ impl Arguments {
     }
 }
 
+/// The end of the first of `parts` equal parts of the time until `end`.
+fn share(end: Instant, parts: usize) -> Instant {
+    let now = Instant::now();
+    now + end.saturating_duration_since(now) / u32::try_from(parts).unwrap_or(u32::MAX)
+}
+
 /// Runs a hunt, and shows its progress.
 fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> HuntResult {
     hunt.design.warnings.iter().for_each(|warning| warn(warning));
@@ -220,8 +276,7 @@ fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> Hun
     let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
     let outcome = hunt.run(label, &mut |line, news| {
         for entry in news {
-            let (sentence, verdict) = report::found(entry);
-            reports.add_violation(sentence, verdict);
+            reports.add_violation(report::found(entry), Found::ByHunt(HuntVerdict::of(entry, true).into()));
             let _ = bar.suspend(|| write!(std::io::stderr(), "{}", report::news(entry)));
         }
         bar.set_message(line.to_owned());

@@ -10,6 +10,7 @@ use fencepost_registry::names::trace_id_prefix;
 use serde::Serialize;
 
 use super::catalogue::Counterexample;
+use super::report::Headline;
 
 /// Steps that violate nothing.
 #[derive(Serialize)]
@@ -48,6 +49,10 @@ impl PlainRun {
 pub(crate) struct OwnPages {
     pub(crate) counterexamples: Vec<Counterexample>,
     pub(crate) plain: Vec<PlainRun>,
+    /// The results of the reports that were read.
+    pub(crate) headlines: Vec<Headline>,
+    /// The number of their violations for which no time was left.
+    pub(crate) left_out: usize,
 }
 
 impl OwnPages {

@@ -16,6 +16,7 @@ use minijinja::{Environment, UndefinedBehavior, Value, context};
 
 use super::catalogue::{Counterexample, Group, Sides};
 use super::own::PlainRun;
+use super::report::Headline;
 use super::{index, manual};
 use crate::bugs::Setup;
 use crate::cause::{Diagnoser, Diagnosis, Fix, Length, ViolatingPath};
@@ -88,6 +89,7 @@ impl<'a> Pages<'a> {
     pub(crate) fn index(
         &self,
         (entries, plain): (&[Counterexample], &[PlainRun]),
+        headlines: &[Headline],
         findings: &[&'static Bug],
         complete: bool,
         question: Option<String>,
@@ -100,7 +102,9 @@ impl<'a> Pages<'a> {
         }
         let is_about_kafka = entries.iter().any(|entry| entry.instance.model() != OWN_MODEL);
         let (entries, plain, overview, bugs) = (Serde(entries), Serde(plain), Serde(overview), Serde(bugs));
-        let context = context! { entries, plain, releases, overview, bugs, complete, is_about_kafka, question };
+        let headlines = Serde(headlines);
+        let context =
+            context! { headlines, entries, plain, releases, overview, bugs, complete, is_about_kafka, question };
         self.render("index.html", context)
     }
 

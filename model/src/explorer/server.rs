@@ -33,6 +33,7 @@ use super::http::{self, Reply, header};
 use super::own::{OwnPages, PlainRun};
 use super::pages::{Mode, Pages};
 use super::proxy::View;
+use super::report::Headline;
 use super::search::{LimitFlags, Search};
 use super::{index, manual};
 use crate::render::unmodelled::{mentions, without_steps};
@@ -51,6 +52,7 @@ pub(crate) fn serve(
         listed: entries.len(),
         entries,
         plain: own.plain,
+        headlines: own.headlines,
         pages: Pages::new(Mode::Served, registry),
         rendered: HashMap::new(),
         root: root.map(Rc::new),
@@ -71,6 +73,7 @@ struct Site<'a> {
     entries: Vec<Counterexample>,
     listed: usize,
     plain: Vec<PlainRun>,
+    headlines: Vec<Headline>,
     pages: Pages<'a>,
     /// The pages that were requested, by their routes. An open page asks for its own every few seconds.
     rendered: HashMap<String, Rc<str>>,
@@ -191,7 +194,7 @@ impl Site<'_> {
         let listed = listed_findings(entries, true);
         if slug == "index" {
             let question = self.root.as_deref().map(View::heading);
-            return Ok(Some(self.pages.index((entries, &self.plain), &listed, true, question)));
+            return Ok(Some(self.pages.index((entries, &self.plain), &self.headlines, &listed, true, question)));
         }
         let findings = linked_findings(entries, &listed);
         let finding = findings.iter().find(|finding| manual::file(finding) == file);

@@ -23,7 +23,9 @@ use crate::cause::{Case, Cause, repaired};
 const FIRST_TIME: Duration = Duration::from_millis(300);
 
 /// What the user's change does to a violation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, strum::Display)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, schemars::JsonSchema, strum::Display,
+)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum Effect {

@@ -10,7 +10,8 @@ use fencepost_engine::flags::{PropertyFlags, ones};
 use fencepost_engine::keys::text;
 use fencepost_registry::config::ResolvedConfig;
 use indexmap::IndexMap;
-use serde::Serialize;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::Hunt;
@@ -54,7 +55,8 @@ pub(super) struct Tally {
 }
 
 /// What became of the stored counterexamples.
-#[derive(Clone, Copy, Default, Serialize)]
+#[derive(Clone, Copy, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
 pub(super) struct StoredPaths {
     /// The paths that fit the pins.
     pub(super) replayed: usize,
@@ -65,6 +67,8 @@ pub(super) struct StoredPaths {
     pub(super) skipped: usize,
     /// The paths that lead to no violation under the pins, even in their own design.
     pub(super) unfit: usize,
+    /// The paths for which no time was left.
+    pub(super) not_reached: usize,
 }
 
 /// Converts the bits of [`PropertyFlags`] between two numbers of properties. The conditions follow the properties.
@@ -143,7 +147,8 @@ impl fmt::Display for Tally {
     }
 }
 
-#[derive(Serialize)]
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
 pub(crate) struct Coverage {
     pub(super) sizes: Vec<Size>,
     /// The number of combinations with one fault, and with two.
@@ -158,19 +163,19 @@ pub(crate) struct Coverage {
     pub(super) only_sampled: Vec<String>,
     pub(super) never_enabled: Vec<String>,
     /// The faults that some search enabled, but in which they did not occur.
-    pub(super) never_occurred: Vec<&'static str>,
+    pub(super) never_occurred: Vec<String>,
     /// The keys that had one value in all searches, as `KEY=VALUE`.
     pub(super) never_varied: Vec<String>,
     /// The names of the model's properties that no search exercised.
-    pub(super) never_checked: Vec<&'static str>,
+    pub(super) never_checked: Vec<String>,
     /// The configurations in which a comparison of equal events was due, and which were too large for it.
     pub(super) costs_not_compared: BTreeSet<String>,
     /// `None` if the hunt had no such comparison to make.
     pub(super) equal_events: Option<Covered>,
     pub(super) stored_paths: StoredPaths,
-    occurred: Vec<&'static str>,
-    not_checked: Vec<&'static str>,
-    not_exercised: Vec<&'static str>,
+    occurred: Vec<String>,
+    not_checked: Vec<String>,
+    not_exercised: Vec<String>,
     /// True if an exhausted configuration had the model's work.
     #[serde(skip)]
     pub(super) has_evidence: bool,
@@ -184,7 +189,8 @@ pub(crate) struct Coverage {
     pub(super) gaps: String,
 }
 
-#[derive(Serialize)]
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
 pub(super) struct Size {
     pub(super) bounds: String,
     /// The number of exhausted combinations with no fault, one fault, and so on.
@@ -261,7 +267,11 @@ impl Coverage {
         };
         Self {
             never_varied: constant.collect(),
-            never_checked: unchecked.map(|property| fullest.property_name(property.id)).chain(goals).collect(),
+            never_checked: unchecked
+                .map(|property| fullest.property_name(property.id))
+                .chain(goals)
+                .map(str::to_owned)
+                .collect(),
             costs_not_compared: BTreeSet::new(),
             equal_events: None,
             stored_paths: tally.stored,
@@ -274,14 +284,14 @@ impl Coverage {
             fair_runs: tally.fair_runs,
             only_sampled,
             never_enabled: never,
-            never_occurred: rest.absent(&|fault| fault.enabled),
-            occurred,
-            not_checked: rest.unchecked.iter().map(|left| left.when).collect(),
+            never_occurred: rest.absent(&|fault| fault.enabled).into_iter().map(str::to_owned).collect(),
+            occurred: occurred.into_iter().map(str::to_owned).collect(),
+            not_checked: rest.unchecked.iter().map(|left| left.when.to_owned()).collect(),
             // A hunt that has ended at its cause was not meant to cover more.
             warnings: if hunt.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
             absent_pins: rest.absent_faults(&|key| is_pinned(key) && !is_accepted(key)),
             gaps: scope::gaps(instance, &rest),
-            not_exercised: rest.not_exercised,
+            not_exercised: rest.not_exercised.into_iter().map(str::to_owned).collect(),
         }
     }
 }

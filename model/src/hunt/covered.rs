@@ -33,12 +33,15 @@ impl Coverage {
     /// What was covered, and the main faults that were not.
     pub(super) fn brief(&self) -> [String; 2] {
         let [exhausted, walks] = [self.exhausted.len() as u64, self.walks].map(grouped);
-        let absent: Vec<_> = self.never_enabled.iter().map(String::as_str).chain(self.never_occurred.clone()).collect();
+        let absent: Vec<_> = self.never_enabled.iter().chain(&self.never_occurred).map(String::as_str).collect();
         let sampled = first_of(&self.only_sampled, 2, "others").join(", ");
         let sampled = if sampled.is_empty() { sampled } else { format!("; only sampled: {sampled}") };
         let compared = self.equal_events.as_ref().map_or_default(|one| format!("; {}", one.brief()));
         let covered = format!("{exhausted} small configurations in full, and {walks} random runs{sampled}{compared}");
         let mut not_covered = first_of(&absent, 3, "other faults");
+        if self.stored_paths.not_reached > 0 {
+            not_covered.push(counted(self.stored_paths.not_reached, "stored counterexample", "stored counterexamples"));
+        }
         if !self.costs_not_compared.is_empty() {
             let large = counted(self.costs_not_compared.len(), "larger configuration", "larger configurations");
             not_covered.push(format!("equal events in {large}"));
@@ -66,7 +69,7 @@ impl Coverage {
             never_checked,
             costs_not_compared,
             equal_events,
-            stored_paths: StoredPaths { replayed, violating, searched, skipped, unfit },
+            stored_paths: StoredPaths { replayed, violating, searched, skipped, unfit, not_reached },
             warnings,
             gaps,
             ..
@@ -80,6 +83,9 @@ impl Coverage {
         }
         if *unfit > 0 {
             let _ = writeln!(out, "Stored counterexamples that do not fit your settings: {unfit} not replayed.");
+        }
+        if *not_reached > 0 {
+            let _ = writeln!(out, "Stored counterexamples for which no time was left: {not_reached} not replayed.");
         }
         if *skipped > 0 {
             let _ = writeln!(out, "Stored counterexamples that no longer fit the model: {skipped} skipped.");

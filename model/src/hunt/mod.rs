@@ -24,7 +24,8 @@
 //! | `stalls` | endless work |
 //! | `coverage` | what was exhausted, only sampled or never enabled |
 //! | `covered` | that coverage in words |
-//! | `report` | the result as text, JSON, `JUnit` and Markdown |
+//! | `report` | the result as text, `JUnit` and Markdown |
+//! | `json` | the result as JSON |
 
 pub(crate) mod baseline;
 mod boundaries;
@@ -33,6 +34,7 @@ mod covered;
 mod credit;
 mod enlarged;
 mod equal_events;
+pub(crate) mod json;
 mod ladder;
 #[cfg(test)]
 mod laws;
@@ -196,7 +198,7 @@ pub(crate) fn ledger_of(outcomes: &[HuntResult]) -> Ledger {
 }
 
 impl HuntResult {
-    fn conclusion(&self) -> Conclusion {
+    pub(crate) fn conclusion(&self) -> Conclusion {
         conclusion(std::slice::from_ref(self))
     }
 

@@ -9,13 +9,11 @@ use fencepost_engine::fair::Stall;
 use fencepost_engine::program;
 use fencepost_fixtures::program::escape_markdown;
 use fencepost_run::junit::{self, Status, Suite};
-use serde_json::{Value, json};
 
 use super::baseline::{Effect, Presence};
 use super::equal_events::Cost;
 use super::{Entry, HuntResult, Label, conclusion};
 use crate::cause::{Case, Cause, Length, rejected_in};
-use crate::check::verdict::Answer;
 use crate::render::check::markdown::{code_block, page, row};
 use crate::render::check::scope::{self, assumptions};
 use crate::render::steps::counted;
@@ -87,7 +85,7 @@ fn harm(outcome: &HuntResult) -> String {
     }
 }
 
-fn headline(outcome: &HuntResult) -> String {
+pub(super) fn headline(outcome: &HuntResult) -> String {
     let (variant, [known, unknown, permitted]) = (&outcome.variant, kinds(outcome));
     let [fixed, added] = [Effect::Fixed, Effect::Added].map(|effect| count(outcome, effect));
     let sentence = match (outcome.is_changed, outcome.has_found_wanted || outcome.cut.is_some()) {
@@ -150,9 +148,9 @@ pub(crate) fn news(entry: &Entry) -> String {
     format!("{}\n  {}\n", title(entry), command(&entry.case))
 }
 
-/// An entry for the reports of a hunt that has not ended: its title, and its part of `verdicts`.
-pub(crate) fn found(entry: &Entry) -> (String, Value) {
-    (format!("found: {}, in {}", title(entry), entry.case.config.instance.name()), verdict(entry, true))
+/// An entry in one sentence, for the reports of a hunt that has not ended.
+pub(crate) fn found(entry: &Entry) -> String {
+    format!("found: {}, in {}", title(entry), entry.case.config.instance.name())
 }
 
 fn heading(Label { name, design, .. }: &Label) -> String {
@@ -210,7 +208,7 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     out
 }
 
-fn cost_title(cost: &Cost) -> String {
+pub(super) fn cost_title(cost: &Cost) -> String {
     let lead = match (cost.is_accepted, cost.is_added()) {
         (true, _) => "Accepted by the file",
         (false, true) => "Added",
@@ -229,26 +227,12 @@ fn cost_details(outcome: &HuntResult, cost: &Cost) -> String {
     format!("{}{}  {}\n", numbered(&cost.harmful.events), paragraph(&text), cost_command(cost))
 }
 
-fn cost_command(cost: &Cost) -> String {
+pub(super) fn cost_command(cost: &Cost) -> String {
     format!("{} show {} --path {}", program(), cost.configuration, cost.harmful.path)
 }
 
-fn cost_json(cost: &Cost) -> Value {
-    json!({
-        "configuration": cost.configuration,
-        "other_configuration": cost.other_configuration,
-        "harm": cost_title(cost),
-        "name": cost.name(),
-        "cause": cost.cause,
-        "events": cost.harmful.events,
-        "path": cost.harmful.path.to_string(),
-        "command": cost_command(cost),
-        "as_expected": !cost.fails(),
-    })
-}
-
 /// For a fixed violation, each larger bound in which a whole search has not found its cause either.
-fn raised_budgets(entry: &Entry) -> &[String] {
+pub(super) fn raised_budgets(entry: &Entry) -> &[String] {
     match entry.compared.as_ref().map(|compared| &compared.presence) {
         Some(Presence::Absent { raised }) => raised,
         _ => &[],
@@ -342,7 +326,7 @@ fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
 }
 
 /// The command that shows the case's own steps.
-fn command(case: &Case) -> String {
+pub(super) fn command(case: &Case) -> String {
     let instance = &case.config.instance;
     let path = if case.shortest && !case.is_stall() { String::new() } else { format!(" --path {}", case.path) };
     let property = (!case.is_stall()).then(|| format!(" --violates {}", instance.property_name(case.property_id())));
@@ -384,7 +368,7 @@ fn description(entry: &Entry) -> String {
     sentences.join(" ")
 }
 
-fn stall(case: &Case) -> Option<Stall> {
+pub(super) fn stall(case: &Case) -> Option<Stall> {
     case.is_stall().then(|| case.config.instance.stall(&case.path))?
 }
 
@@ -400,53 +384,9 @@ fn coverage(outcome: &HuntResult) -> String {
     format!("{}{assumed}This says nothing about bounds that were not exhausted.\n", outcome.coverage.text(fixes))
 }
 
-/// The report of one hunt. Several hunts each have theirs under `hunts`.
-pub(crate) fn json(outcomes: &[HuntResult]) -> String {
-    let of_one = |outcome: &HuntResult| {
-        let conclusion = outcome.conclusion();
-        json!({
-            "version": env!("CARGO_PKG_VERSION"),
-            "name": outcome.label.name,
-            "design": outcome.label.design,
-            "ignored": outcome.label.ignored,
-            "assumptions": outcome.assumptions,
-            "verdicts": outcome.entries.iter().map(|entry| verdict(entry, outcome.fails(entry))).collect::<Vec<_>>(),
-            "summary": headline(outcome),
-            "baseline": outcome.is_changed.then_some(&outcome.variant),
-            "fixed": outcome.fixed.iter().map(|entry| verdict(entry, false)).collect::<Vec<_>>(),
-            "cost": outcome.costs.iter().find(|cost| cost.is_added()).map(cost_json),
-            "costs": outcome.costs.iter().map(cost_json).collect::<Vec<_>>(),
-            "coverage": outcome.coverage,
-            "warnings": outcome.coverage.warnings,
-            "cut": outcome.cut.is_some(),
-            "cut_by": outcome.cut,
-            "failed_assertion": outcome.failed_assertion,
-            "untested": conclusion.untested(&outcome.label.name),
-            "seconds": outcome.seconds,
-            "effort": outcome.effort.map(|effort| effort.as_secs()),
-            "seed": outcome.seed,
-            "exit_code": conclusion.exit_code(),
-        })
-    };
-    let hunts: Vec<_> = outcomes.iter().map(of_one).collect();
-    let all = |key| hunts.iter().filter_map(|hunt| hunt[key].as_array()).flatten().collect::<Vec<_>>();
-    let json = match &hunts[..] {
-        [only] => only.clone(),
-        _ => json!({
-            "version": env!("CARGO_PKG_VERSION"),
-            "hunts": hunts,
-            "verdicts": all("verdicts"),
-            "fixed": all("fixed"),
-            "exit_code": conclusion(outcomes).exit_code(),
-        }),
-    };
-    format!("{json:#}\n")
-}
-
 /// One suite per hunt, and one test per cause.
-pub(crate) fn junit(outcomes: &[HuntResult]) -> String {
-    let suites: Vec<_> = outcomes.iter().map(suite).collect();
-    junit::render(program(), Duration::from_secs_f64(outcomes.iter().map(|one| one.seconds).sum()), &suites)
+pub(crate) fn junit(outcomes: &[HuntResult]) -> Vec<Suite> {
+    outcomes.iter().map(suite).collect()
 }
 
 fn suite(outcome: &HuntResult) -> Suite {
@@ -522,47 +462,12 @@ pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
     page(&format!("Hunt: {result}{warned}"), &rows, sections, &folded)
 }
 
-/// An entry, with the keys that a violation has in the report of `check`.
-fn verdict(entry: &Entry, fails: bool) -> Value {
-    let Case { config, path, shortest, .. } = &entry.case;
-    let (instance, id) = (&config.instance, entry.case.property_id());
-    let mut json = json!({
-        "configuration": instance.name(),
-        "property": id,
-        "name": instance.property_name(id),
-        "statement": entry.case.statement(),
-        "expected": Answer::Holds,
-        "found": Answer::FailsIn(path.steps() as u64),
-        "as_expected": !fails,
-        "path": path.to_string(),
-        "steps": instance.narrate(path).expect("the hunt found this path"),
-        "shortest": shortest,
-        "stall": stall(&entry.case),
-        "properties": entry.properties,
-        "command": command(&entry.case),
-        "change": entry.effect(),
-        "other_configuration": entry.compared.as_ref().and_then(|one| Some(one.other.as_ref()?.instance.name())),
-        "parts_at": entry.compared.as_ref().and_then(|one| Some(one.parting.as_ref()?.0)),
-        "raised_budgets": raised_budgets(entry),
-        "reached_earlier": entry.compared.as_ref().is_some_and(|one| one.is_sooner),
-        "new": entry.is_new() && entry.effect() != Some(Effect::Fixed),
-        "expected_by_file": entry.is_expected,
-        "regression": entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,
-        "stored": entry.is_stored,
-    });
-    for (key, value) in entry.diagnosis.keys() {
-        json[key] = value;
-    }
-    // It names the entry and its file, even where the release is not blamed.
-    json["cause"] = json!(entry.name());
-    json
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::cause::{Diagnoser, Repair};
     use crate::embedded::{Model, records};
+    use crate::hunt::json::HuntVerdict;
     use fencepost_engine::fair;
     use fencepost_registry::Registry;
     use fencepost_registry::config::Question;
@@ -583,7 +488,7 @@ mod tests {
         let text = format!("{}\n{}\n{steps}", title(&entry), description(&entry));
         let (head, repeated) = text.split_once("only these steps repeat").expect("a loop");
         assert!(head.starts_with("NEW: work-ends") && repeated.contains("fetch from offset"), "{text}");
-        assert!(verdict(&entry, true)["stall"]["goal"].as_str().is_some_and(|goal| goal.starts_with("every running")));
+        assert!(HuntVerdict::of(&entry, true).stall.is_some_and(|stall| stall.goal.starts_with("every running")));
     }
 
     #[test]

@@ -156,7 +156,9 @@ impl Hunt<'_> {
                 && self.limits.stopped().is_none()
         };
         let mut lost = Vec::new();
+        self.work().tally.stored.not_reached = paths.len();
         for stored in paths.into_iter().take_while(|_| goes_on()) {
+            self.work().tally.stored.not_reached -= 1;
             let candidates = self.bounds_of(&self.own_bounds(stored), &stored.config);
             let Some((question, config)) = self.fitting(stored, &candidates) else {
                 self.work().tally.stored.unfit += 1;

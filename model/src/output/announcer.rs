@@ -6,7 +6,6 @@ use std::time::{Duration, Instant};
 
 use fencepost_engine::limits::Progress;
 use fencepost_engine::path::Indices;
-use serde_json::json;
 
 use super::reports::Reports;
 use crate::check::Options;
@@ -16,6 +15,7 @@ use crate::check::progress::{Bars, Periodic, Watcher};
 use crate::check::rows::Columns;
 use crate::check::schedule::Item;
 use crate::check::verdict::Answer;
+use crate::report::{Found, Unjudged};
 use crate::request::limits::{CUT_SHORT, Watchdog};
 
 /// A check that ends sooner than this leaves its violations to the summary.
@@ -124,19 +124,17 @@ impl Announcer {
             return;
         }
         let sentence = format!("{brief}, path {path}");
-        let mut verdict = json!({
-            "configuration": configuration,
-            "property": property.id,
-            "name": instance.property_name(property.id),
-            "statement": property.statement,
-            "found": Answer::FailsIn(steps),
-            "path": path.to_string(),
-            "steps": instance.narrate(path).expect("the search found this path"),
-        });
-        if is_sampled {
-            verdict["shortest"] = json!(false);
-        }
-        self.reports.add_violation(sentence.clone(), verdict);
+        let found = Unjudged {
+            configuration: configuration.to_owned(),
+            property: property.id.to_owned(),
+            name: instance.property_name(property.id).to_owned(),
+            statement: property.statement.to_owned(),
+            found: Answer::FailsIn(steps),
+            path: path.to_string(),
+            steps: instance.narrate(path).expect("the search found this path"),
+            shortest: is_sampled.then_some(false),
+        };
+        self.reports.add_violation(sentence.clone(), Found::ByCheck(found));
         if self.is_patient { self.say_later(brief) } else { self.say(&sentence) }
     }
 

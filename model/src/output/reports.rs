@@ -11,10 +11,11 @@ use fencepost_engine::program;
 use fencepost_fixtures::program::printable;
 use fencepost_run::junit::{self, Status, Suite};
 use fencepost_run::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::error::CliError;
 use crate::render::check::ci;
+use crate::report::{Found, Report};
 use crate::request::limits::CUT_SHORT;
 use crate::terminal::{print, warn};
 
@@ -24,19 +25,18 @@ const FLAGS: [&str; 4] = ["--report", "--junit", "--markdown", "--json"];
 /// One result in the three formats.
 #[derive(Clone)]
 pub(crate) struct Rendered {
-    pub(crate) json: Value,
+    pub(crate) json: Report,
     pub(crate) junit: Vec<Suite>,
     pub(crate) markdown: String,
 }
 
 impl Rendered {
     /// The reports of a run that has no result. `found` has the violations so far.
-    fn without_result(message: &str, exit_code: u8, found: &[(String, Value)]) -> Self {
-        let verdicts: Vec<_> = found.iter().map(|(_, verdict)| verdict).collect();
-        let version = env!("CARGO_PKG_VERSION");
+    fn without_result(message: &str, exit_code: u8, found: &[(String, Found)]) -> Self {
+        let verdicts = found.iter().map(|(_, verdict)| verdict.clone()).collect();
         let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
         Self {
-            json: json!({"verdicts": verdicts, "error": message, "exit_code": exit_code, "version": version}),
+            json: Report::unfinished(message, exit_code, verdicts),
             junit: vec![ci::whole_run(Status::Error, message, &sentences)],
             markdown: ci::failure(&format!("{message}\n{sentences}")),
         }
@@ -45,8 +45,8 @@ impl Rendered {
     /// The same result, after an error has changed the exit code.
     fn with_error(mut self, error: &CliError) -> Self {
         let message = error.to_string();
-        self.json["error"] = json!(message);
-        self.json["exit_code"] = json!(error.exit_code());
+        self.json.error = Some(message.clone());
+        self.json.exit_code = error.exit_code();
         self.junit.push(ci::whole_run(Status::Error, &message, ""));
         self.markdown = format!("{}\n{}", ci::failure(&message), self.markdown);
         self
@@ -54,7 +54,7 @@ impl Rendered {
 
     fn into_texts(self) -> [String; 3] {
         let time = self.junit.iter().flat_map(|suite| &suite.cases).map(|case| case.time).sum();
-        [format!("{:#}\n", self.json), junit::render(program(), time, &self.junit), self.markdown]
+        [format!("{:#}\n", json!(self.json)), junit::render(program(), time, &self.junit), self.markdown]
     }
 }
 
@@ -63,7 +63,7 @@ impl Rendered {
 pub(crate) struct Reports {
     paths: [Option<PathBuf>; 3],
     /// The violations so far, each as a sentence and as an entry of `verdicts`. The lock also orders the writes.
-    found: Arc<Mutex<Vec<(String, Value)>>>,
+    found: Arc<Mutex<Vec<(String, Found)>>>,
 }
 
 impl Reports {
@@ -98,9 +98,9 @@ impl Reports {
     }
 
     /// Adds a violation to the reports of a run that is still searching. It replaces a random walk's.
-    pub(crate) fn add_violation(&self, sentence: String, verdict: Value) {
+    pub(crate) fn add_violation(&self, sentence: String, verdict: Found) {
         let mut found = self.found();
-        found.retain(|(_, old)| ["configuration", "property"].iter().any(|key| old[key] != verdict[key]));
+        found.retain(|(_, old)| old.subject() != verdict.subject());
         found.push((sentence, verdict));
         // The final write reports a lasting error.
         let _ = self.write_unfinished(&found);
@@ -140,11 +140,6 @@ impl Reports {
         Err(error)
     }
 
-    /// Renders only the reports that the user has asked for.
-    pub(crate) fn write(&self, renderers: [&dyn Fn() -> String; 3]) -> Result<(), CliError> {
-        self.write_each(&|index, path| write_report(path, &renderers[index]()))
-    }
-
     fn write_texts(&self, texts: &[String; 3]) -> Result<(), CliError> {
         self.write_each(&|index, path| write_report(path, &texts[index]))
     }
@@ -157,11 +152,11 @@ impl Reports {
         }
     }
 
-    fn found(&self) -> MutexGuard<'_, Vec<(String, Value)>> {
+    fn found(&self) -> MutexGuard<'_, Vec<(String, Found)>> {
         self.found.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn write_unfinished(&self, found: &[(String, Value)]) -> Result<(), CliError> {
+    fn write_unfinished(&self, found: &[(String, Found)]) -> Result<(), CliError> {
         if self.paths.iter().all(Option::is_none) {
             return Ok(());
         }

@@ -6,7 +6,7 @@
 
 use std::cell::Cell;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_fixtures::program::printable;
@@ -33,28 +33,29 @@ use crate::terminal::{print, warn};
 /// The limit of each check. Most need a small part of it.
 const MOST_STATES: u64 = 20_000_000;
 
-/// Several hunts can find the same cause, so each then has a numbered folder. `times` has the time that each has left.
-/// Returns the limit that has kept a file from being checked, unless it is the same on every machine.
+/// Several hunts can find the same cause, so each then has a numbered folder.
+///
+/// Returns for each hunt the limit that has kept one of its files from being checked, unless that is the same on every
+/// machine.
 pub(crate) fn save(
     outcomes: &[hunt::HuntResult],
-    times: &[Duration],
-    (mut folder, root): (OutputFolder<'_>, &Path),
+    mut folder: OutputFolder<'_>,
+    root: &Path,
     checker: &Checker<'_>,
-) -> Result<Option<StopReason>, CliError> {
-    let mut cut = None;
-    let written = outcomes.iter().zip(times).zip(1..).try_for_each(|((outcome, time), number): (_, usize)| {
-        let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
-        let checker = checker.within(*time);
+) -> Result<Vec<Option<StopReason>>, CliError> {
+    let save_hunt = |(index, outcome): (usize, &hunt::HuntResult)| {
+        let root = if outcomes.len() > 1 { root.join((index + 1).to_string()) } else { root.to_owned() };
         let origin = format!("# It was saved by a hunt of {}.", printable(&outcome.label.design));
-        outcome.entries.iter().try_for_each(|entry| {
-            cut = cut
-                .or(save_entry((entry, &origin), &mut folder, &root, &checker)?
-                    .filter(|cut| *cut != StopReason::States));
-            Ok(())
-        })
-    });
+        let mut first_cut = None;
+        for entry in &outcome.entries {
+            let cut = save_entry((entry, &origin), &mut folder, &root, checker)?;
+            first_cut = first_cut.or(cut.filter(|cut| *cut != StopReason::States));
+        }
+        Ok(first_cut)
+    };
+    let cuts = outcomes.iter().enumerate().map(save_hunt).collect();
     folder.save_manifest()?;
-    written.map(|()| cut)
+    cuts
 }
 
 /// The first file for this cause that is free, or that a hunt of the same design has saved. Only such a file has the line
@@ -114,12 +115,6 @@ impl<'a> Checker<'a> {
         let limits = Limits { states: Some(MOST_STATES), ..limits };
         let options = Options { all: false, threads, bless: false, matrix: PathBuf::new(), limits, spread: None };
         Self { registry, options, cut: Cell::default() }
-    }
-
-    /// A checker whose checks together end after `time`.
-    fn within(&self, time: Duration) -> Self {
-        let limits = Limits { deadline: Instant::now().checked_add(time), ..self.options.limits.clone() };
-        Self::new(self.registry, self.options.threads, limits)
     }
 
     /// Returns the file, and why it is no regression test although its cause has a fix.

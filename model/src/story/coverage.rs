@@ -12,9 +12,9 @@ use super::bounds::Needs;
 use super::{Story, Timing, Vocabulary, is_given};
 
 /// Something that the search has only if the story mentions it.
-#[derive(Clone, serde::Serialize)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize, schemars::JsonSchema)]
 pub(crate) struct LeftOut {
-    what: &'static str,
+    what: String,
     /// Each of these steps adds it.
     holds: Vec<String>,
 }
@@ -24,7 +24,7 @@ pub(super) fn left_out(needs: Needs<'_>, vocabulary: &'static Vocabulary) -> Vec
     let own = needs.derived();
     let adds = |word: &&String| Needs { held: Some(word.as_str()), ..needs }.derived() != own;
     let all = vocabulary.optional.iter().filter(|_| needs.timing == Timing::Any).map(|(what, words)| LeftOut {
-        what,
+        what: what.clone(),
         holds: words.iter().filter(adds).map(|word| format!("hold: {word}")).collect(),
     });
     all.filter(|one| !one.holds.is_empty()).collect()
@@ -46,13 +46,13 @@ impl Story {
 }
 
 fn named_release(question: &Question) -> Option<KafkaRelease> {
-    let Name { protocol, variant, .. } = Name::of(&question.base);
+    let Name { protocol, variant, .. } = question.parts();
     Release::of(protocol, variant).and(KafkaRelease::named(variant))
 }
 
 /// The question's release, or else the first one that behaves like its variant.
 pub(super) fn oldest_release(question: &Question) -> Option<KafkaRelease> {
-    let Name { protocol, variant, .. } = Name::of(&question.base);
+    let Name { protocol, variant, .. } = question.parts();
     named_release(question).or_else(|| {
         let variants = (Shipped::named(protocol)?.variants)();
         variants.iter().find(|one| one.name == variant)?.kafka.iter().filter_map(|name| KafkaRelease::named(name)).min()

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
+use crate::reports::assert_is_read_whole;
 
 const PASSES: &str = "configuration: fencing/kafka-4.4/rebalance-timer\n";
 const FAILS: &str =
@@ -21,7 +22,7 @@ struct Row {
     exit_code: i32,
 }
 
-const TABLE: [Row; 8] = [
+const TABLE: [Row; 11] = [
     Row { command: "check DIR", input: PASSES, exit_code: 0 },
     Row { command: "check DIR", input: FAILS, exit_code: 1 },
     Row { command: "check DIR", input: HAS_RULE, exit_code: 1 },
@@ -30,6 +31,17 @@ const TABLE: [Row; 8] = [
     Row { command: "check fencing/kafka-4.4/rebalance-timer --matrix none", input: "", exit_code: 3 },
     Row { command: "check KIP-279 --state-limit 20000", input: "", exit_code: 0 },
     Row { command: "check KIP-1251 --set targets=1", input: "", exit_code: 0 },
+    Row {
+        command: "hunt DIR --effort 1 --no-stored-paths",
+        input: "configuration: gaps/fixed/general\n",
+        exit_code: 0,
+    },
+    Row {
+        command: "hunt DIR --effort 1 --until KIP-1251",
+        input: "configuration: fencing/4.2/general\n",
+        exit_code: 1,
+    },
+    Row { command: "hunt DIR --effort 1", input: "configuration: fencing/none/general\n", exit_code: 2 },
 ];
 
 /// Each way to hand `input.yaml` to a command: the folder's name, and the script that fills it.
@@ -72,6 +84,7 @@ fn run(row: &Row, (name, fill): (&str, &str), flags: &str) -> Folder {
 fn verdicts(row: &Row, folder: &Folder) -> Vec<[Value; 4]> {
     let report = folder.report();
     assert_eq!(report["exit_code"], row.exit_code, "{}", row.command);
+    assert_is_read_whole(&report);
     let junit = read(folder, "r.xml");
     assert_eq!(junit.contains("<failure ") || junit.contains("<error "), row.exit_code != 0, "{junit}");
     let verdicts = report["verdicts"].as_array().expect("a list").iter();
@@ -124,4 +137,43 @@ fn a_conflict_marker_is_named() {
     fs::write(folder.0.path().join("q.yaml"), format!("<<<<<<< HEAD\n{PASSES}=======\n{HAS_RULE}>>>>>>> theirs\n"))
         .unwrap();
     expect(&folder, "check q.yaml", 2, &["line 1 has a conflict marker"]);
+}
+
+#[test]
+fn a_hunt_that_cannot_save_has_red_reports() {
+    // The second hunt's numbered folder is a file.
+    let fill =
+        "cp input.yaml DIR && echo 'configuration: gaps/fixed/general' >DIR/a.yaml && mkdir saved && touch saved/2";
+    let row = Row {
+        command: "hunt DIR --effort 1 --save saved",
+        input: "configuration: fencing/4.2/general\n",
+        exit_code: 2,
+    };
+    let folder = run(&row, ("mine", fill), REPORTS);
+    assert!(!verdicts(&row, &folder).is_empty(), "the reports keep the violations");
+}
+
+#[test]
+fn an_export_is_checked_alike_through_every_door() {
+    let folder = Folder::new();
+    let shell = |script| assert!(folder.shell(&format!("sh -c \"{script}\"")).status().expect("a shell").success());
+    expect(&folder, "export KIP-1251 --directory plain", 0, &[]);
+    shell("mkdir build && cp -r plain build/generated && ln -s plain linked && cp -r plain crlf");
+    shell("find crlf -type f -exec perl -pi -e 's/\\n/\\r\\n/' {} +");
+    for name in ["plain", "build/generated", "linked", "crlf"] {
+        expect(&folder, &format!("export KIP-1251 --directory {name} --check --threads 2"), 0, &[]);
+        let text = expect(&folder, &format!("export KIP-1251 --directory {name} --threads 1"), 0, &[]);
+        assert!(!text.contains("changed: "), "{name}: {text}");
+    }
+}
+
+#[test]
+fn several_hunts_share_one_time_limit() {
+    let folder = Folder::new();
+    let designs = "gaps/fixed classic/fixed fencing/fixed tiering/fixed";
+    folder.run(&format!("hunt {designs} --more-events --no-stored-paths --time-limit 3 --threads 1 --json r.json"));
+    let report = folder.report();
+    let seconds: Vec<_> =
+        report["hunts"].as_array().expect("hunts").iter().filter_map(|one| one["seconds"].as_f64()).collect();
+    assert!(seconds.len() > 1 && seconds.iter().all(|seconds| *seconds < 3.0), "{seconds:?}");
 }

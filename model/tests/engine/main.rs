@@ -42,6 +42,7 @@ mod path;
 mod program;
 mod questions;
 mod releases;
+mod reports;
 mod resend;
 mod route;
 mod saved;

@@ -42,7 +42,8 @@ const BATCH: usize = 8;
 const ALONG_STATES: u64 = 20_000;
 
 /// What the comparison of equal events has covered.
-#[derive(Default, Serialize)]
+#[derive(Clone, Default, Serialize, serde::Deserialize, schemars::JsonSchema)]
+#[serde(default)]
 pub(super) struct Covered {
     /// The sets of bounds in which both graphs were built and compared to the end.
     pub(super) bounds: usize,

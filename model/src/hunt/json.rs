@@ -1,0 +1,224 @@
+//! A hunt in the JSON report. The comments of the fields are the descriptions in the report's schema.
+
+use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::fair::Stall;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::baseline::Effect;
+use super::coverage::Coverage;
+use super::equal_events::Cost;
+use super::report::{command, cost_command, cost_title, headline, raised_budgets, stall};
+use super::{Entry, HuntResult};
+use crate::cause::CauseKeys;
+use crate::check::verdict::Answer;
+
+/// The result of one hunt.
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[schemars(rename = "Hunt")]
+pub(crate) struct HuntReport {
+    /// The question file, or else the same as `design`.
+    name: String,
+    /// The design, as the arguments of `hunt`.
+    pub(crate) design: String,
+    /// What the hunt did not take from the question file.
+    ignored: Vec<String>,
+    /// If the design is a Kafka release, what its model assumes.
+    assumptions: Vec<String>,
+    /// The conclusion in a sentence.
+    pub(crate) summary: String,
+    /// The design without the change, in words.
+    baseline: Option<String>,
+    /// One violation of the design per cause.
+    pub(crate) verdicts: Vec<HuntVerdict>,
+    /// The baseline's violations that the change fixes, or for which that is undecided.
+    pub(crate) fixed: Vec<HuntVerdict>,
+    /// The worst of the `costs` that the change adds.
+    pub(crate) cost: Option<ReportedCost>,
+    /// The harms that only the change has after the same events.
+    pub(crate) costs: Vec<ReportedCost>,
+    coverage: Coverage,
+    /// Enabled faults that never occurred, and missing work.
+    warnings: Vec<String>,
+    /// True if the hunt was cut short.
+    pub(crate) cut: bool,
+    /// What has cut it short.
+    pub(crate) cut_by: Option<String>,
+    failed_assertion: Option<FailedAssertion>,
+    /// Why the hunt tested nothing, or not one of the user's changes.
+    pub(crate) untested: Option<String>,
+    /// The time that the hunt took. With an `effort`, it is the counted work.
+    seconds: f64,
+    /// The value of `--effort`.
+    effort: Option<u64>,
+    /// The value of `--seed`.
+    seed: u64,
+}
+
+impl HuntReport {
+    pub(crate) fn of(outcome: &HuntResult) -> Self {
+        Self {
+            name: outcome.label.name.clone(),
+            design: outcome.label.design.clone(),
+            ignored: outcome.label.ignored.clone(),
+            assumptions: outcome.assumptions.clone(),
+            summary: headline(outcome),
+            baseline: outcome.is_changed.then(|| outcome.variant.clone()),
+            verdicts: outcome.entries.iter().map(|entry| HuntVerdict::of(entry, outcome.fails(entry))).collect(),
+            fixed: outcome.fixed.iter().map(|entry| HuntVerdict::of(entry, false)).collect(),
+            cost: outcome.costs.iter().find(|cost| cost.is_added()).map(ReportedCost::of),
+            costs: outcome.costs.iter().map(ReportedCost::of).collect(),
+            coverage: outcome.coverage.clone(),
+            warnings: outcome.coverage.warnings.clone(),
+            cut: outcome.cut.is_some(),
+            cut_by: outcome.cut.clone(),
+            failed_assertion: outcome.failed_assertion.clone(),
+            untested: outcome.conclusion().untested(&outcome.label.name).map(str::to_owned),
+            seconds: outcome.seconds,
+            effort: outcome.effort.map(|effort| effort.as_secs()),
+            seed: outcome.seed,
+        }
+    }
+}
+
+/// The counterexample of one cause.
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are keys of a stored format")]
+pub(crate) struct HuntVerdict {
+    /// The name of the design within the counterexample's bounds.
+    pub(crate) configuration: String,
+    /// The id of the violated property.
+    pub(crate) property: String,
+    /// That property's name.
+    name: String,
+    /// That property in a sentence.
+    statement: String,
+    /// The names of all properties that the cause violates.
+    properties: Vec<String>,
+    expected: Answer,
+    found: Answer,
+    /// False if it fails the hunt.
+    as_expected: bool,
+    /// The path to the violation as action indices, such as `0/0/3`.
+    pub(crate) path: String,
+    /// Those steps in words.
+    steps: Vec<String>,
+    /// True if no shorter path exists within these bounds.
+    shortest: bool,
+    /// Set for endless work, which no state of the path shows.
+    pub(crate) stall: Option<Stall>,
+    /// The command that shows the steps.
+    command: String,
+    /// What the user's change does to it.
+    pub(crate) change: Option<Effect>,
+    /// The other side of the comparison, within the same bounds.
+    pub(crate) other_configuration: Option<String>,
+    /// The first step at which the two designs differ.
+    parts_at: Option<usize>,
+    /// For a fixed violation, each larger bound in which a whole search has not found its cause either.
+    raised_budgets: Vec<String>,
+    /// True if the baseline has the cause only after other events.
+    reached_earlier: bool,
+    /// True if the change adds it, or if it has no known cause.
+    new: bool,
+    /// True if the question file expects the cause.
+    expected_by_file: bool,
+    /// True if the change brings a known bug back.
+    regression: bool,
+    /// True if it is a stored counterexample.
+    stored: bool,
+    /// The cause's name, or else the property's.
+    cause: String,
+    /// True if the cause came into Kafka after the release that was hunted.
+    came_later: Option<bool>,
+    /// The name of our finding.
+    finding: Option<String>,
+    /// The id of a bug in Kafka's history.
+    kafka_bug: Option<String>,
+    /// The description of a known limit.
+    known_limit: Option<String>,
+    /// The situation in which the settings permit the violation.
+    permitted: Option<String>,
+}
+
+impl HuntVerdict {
+    pub(crate) fn of(entry: &Entry, fails: bool) -> Self {
+        let case = &entry.case;
+        let instance = &case.config.instance;
+        let compared = entry.compared.as_ref();
+        let CauseKeys { came_later, finding, kafka_bug, known_limit, permitted, .. } = CauseKeys::of(&entry.diagnosis);
+        Self {
+            configuration: instance.name().to_owned(),
+            property: case.property_id().to_owned(),
+            name: case.property_name().to_owned(),
+            statement: case.statement().to_owned(),
+            properties: entry.properties.iter().map(ToString::to_string).collect(),
+            expected: Answer::Holds,
+            found: Answer::FailsIn(case.path.steps() as u64),
+            as_expected: !fails,
+            path: case.path.to_string(),
+            steps: instance.narrate(&case.path).expect("the hunt found this path"),
+            shortest: case.shortest,
+            stall: stall(case),
+            command: command(case),
+            change: entry.effect(),
+            other_configuration: compared.and_then(|one| Some(one.other.as_ref()?.instance.name().to_owned())),
+            parts_at: compared.and_then(|one| Some(one.parting.as_ref()?.0)),
+            raised_budgets: raised_budgets(entry).to_vec(),
+            reached_earlier: compared.is_some_and(|one| one.is_sooner),
+            new: entry.is_new() && entry.effect() != Some(Effect::Fixed),
+            expected_by_file: entry.is_expected,
+            regression: entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,
+            stored: entry.is_stored,
+            // It names the entry and its file, even where the release is not blamed.
+            cause: entry.name(),
+            came_later,
+            finding,
+            kafka_bug,
+            known_limit,
+            permitted,
+        }
+    }
+}
+
+/// A harm that only the change has after the same events.
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub(crate) struct ReportedCost {
+    /// The name of the design within the bounds that show it.
+    pub(crate) configuration: String,
+    /// The baseline within the same bounds.
+    other_configuration: String,
+    /// The harm in a sentence.
+    pub(crate) harm: String,
+    /// The harm's name in a question file.
+    name: String,
+    /// The rule or the mutant without which the same events are harmless.
+    cause: String,
+    /// The events that lead to it.
+    pub(crate) events: Vec<String>,
+    /// The design's steps as action indices.
+    pub(crate) path: String,
+    /// The command that shows them.
+    command: String,
+    /// False if it fails the hunt.
+    as_expected: bool,
+}
+
+impl ReportedCost {
+    fn of(cost: &Cost) -> Self {
+        Self {
+            configuration: cost.configuration.clone(),
+            other_configuration: cost.other_configuration.clone(),
+            harm: cost_title(cost),
+            name: cost.name().to_owned(),
+            cause: cost.cause.clone(),
+            events: cost.harmful.events.clone(),
+            path: cost.harmful.path.to_string(),
+            command: cost_command(cost),
+            as_expected: !cost.fails(),
+        }
+    }
+}
