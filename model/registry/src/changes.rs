@@ -75,9 +75,8 @@ pub(super) fn about(keys: Vec<Key<'_>>) -> Vec<About> {
     keys.into_iter().map(|key| key.about).collect()
 }
 
-/// Appends `:KEY=VALUE` for each bound that differs.
-pub(super) fn append_changes(name: &mut String, before: &[About], after: &[About]) {
-    for (_, changed) in before.iter().zip(after).filter(|(before, after)| before.value != after.value) {
-        let _ = write!(name, ":{}={}", changed.name, text(&changed.value));
-    }
+/// The name and the new value of each bound that differs.
+pub(super) fn changed_bounds(before: &[About], after: &[About]) -> Vec<(String, String)> {
+    let changed = before.iter().zip(after).filter(|(before, after)| before.value != after.value);
+    changed.map(|(_, key)| (key.name.clone(), text(&key.value))).collect()
 }

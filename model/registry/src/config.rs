@@ -4,13 +4,14 @@
 //! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:unconditional=BOOLEAN][:walks=NUMBER,SEED,STEPS]`.
 
 use std::borrow::Cow;
+use std::fmt;
 use std::sync::Arc;
 
 use fencepost_bugs::Bug;
 pub use fencepost_fixtures::program::key_and_value;
 use serde_json::Value;
 
-use super::changes::{about, append_changes, apply_bounds};
+use super::changes::{about, apply_bounds, changed_bounds};
 use super::instance::Typed;
 use super::names::Name;
 use super::origin::Origin;
@@ -26,8 +27,9 @@ use fencepost_engine::protocol::{Configuration, Tier, Walks};
 /// A configuration's name with changes, as a user or an experiment asks for it.
 ///
 /// Its keys and values are text that nothing has checked yet, and a later value replaces an earlier one. Several
-/// questions can mean the same configuration, so compare the names of their [`ResolvedConfig`]s, and not the questions.
-#[derive(Clone, Debug, Default)]
+/// questions can mean the same configuration, so compare those of their instances: [`ModelInstance::question`] has one
+/// spelling per configuration. Only [`Self::parse`] reads a name, and only `Display` prints one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
     pub base: String,
     pub bounds: Vec<(String, String)>,
@@ -58,8 +60,8 @@ pub struct ResolvedConfig<S = Arc<dyn ModelInstance>> {
     pub changed_rules: Vec<(String, String)>,
     /// A sentence for each of the question's rules that has no effect.
     pub warnings: Vec<String>,
-    /// If the name has a release that is the same as a variant within these bounds, the name with that variant.
-    pub equivalent: Option<String>,
+    /// If the name has a release that is the same as a variant within these bounds, the question with that variant.
+    pub equivalent: Option<Question>,
 }
 
 impl<S> ResolvedConfig<S> {
@@ -77,7 +79,7 @@ impl<S> ResolvedConfig<S> {
         }
     }
 
-    fn map(self, convert: impl FnOnce(S) -> Arc<dyn ModelInstance>) -> ResolvedConfig {
+    fn map<T>(self, convert: impl FnOnce(S) -> T) -> ResolvedConfig<T> {
         let Self { instance, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent } = self;
         let instance = convert(instance);
         ResolvedConfig { instance, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent }
@@ -91,10 +93,16 @@ impl ResolvedConfig {
         self.instance.model()
     }
 
-    /// The name under which the matrix would have its results.
+    /// See [`ModelInstance::question`].
     #[must_use]
-    pub fn row_name(&self) -> &str {
-        self.equivalent.as_deref().unwrap_or_else(|| self.instance.name())
+    pub fn question(&self) -> &Question {
+        self.instance.question()
+    }
+
+    /// The question under whose name the matrix would have its results.
+    #[must_use]
+    pub fn row(&self) -> &Question {
+        self.equivalent.as_ref().unwrap_or_else(|| self.question())
     }
 
     /// The value of the bound with this name.
@@ -116,10 +124,21 @@ impl Question {
     /// The walks that force a search.
     pub const EXHAUSTIVE: Walks = Walks { seed: 0, number: 0, steps: 0 };
 
+    /// The question of a name without changes.
+    pub(super) fn unchanged(base: &str) -> Self {
+        let question = Self { base: base.to_owned(), ..Self::default() };
+        Self { unconditional: question.has_starter_bounds(), ..question }
+    }
+
+    /// The protocol, the variant, the mutant and the named bounds, without the changes.
+    #[must_use]
+    pub fn parts(&self) -> Name<'_> {
+        Name::of(&self.base)
+    }
+
     pub fn parse(name: &str) -> Result<Self, QuestionError> {
         let mut parts = name.split(':');
-        let mut question = Self { base: parts.next().unwrap_or("").to_owned(), ..Self::default() };
-        question.unconditional = question.has_starter_bounds();
+        let mut question = Self::unchanged(parts.next().unwrap_or(""));
         for part in parts {
             let (key, value) = key_and_value(part).map_err(QuestionError::Invalid)?;
             if let Some(rule) = key.strip_prefix("rule.") {
@@ -146,6 +165,25 @@ impl Question {
     }
 }
 
+impl fmt::Display for Question {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.base)?;
+        for (key, value) in &self.bounds {
+            write!(formatter, ":{key}={value}")?;
+        }
+        for (key, value) in &self.rules {
+            write!(formatter, ":rule.{key}={value}")?;
+        }
+        if self.unconditional != self.has_starter_bounds() {
+            write!(formatter, ":unconditional={}", self.unconditional)?;
+        }
+        if let Some(Walks { seed, number, steps }) = self.walks {
+            write!(formatter, ":walks={number},{seed},{steps}")?;
+        }
+        Ok(())
+    }
+}
+
 impl Registry {
     /// The configuration of this name, registered or not.
     pub fn resolve(&self, name: &str) -> Result<Arc<dyn ModelInstance>, QuestionError> {
@@ -165,18 +203,14 @@ impl Registry {
         fencepost_engine::effort::spend(1, |prices| prices.question_ns);
         let mut config = self.with_changes(question)?;
         if question.unconditional && !config.instance.conditions().is_empty() {
-            let suffix = if question.has_starter_bounds() { "" } else { ":unconditional=true" };
-            let name = format!("{}{suffix}", config.instance.name());
             let refused = || QuestionError::Invalid(format!("{} does not support --unconditional", question.base));
-            config.instance = config.instance.without_conditions(name).ok_or_else(refused)?;
-            config.equivalent = config.equivalent.map(|name| name + suffix);
+            config.instance = config.instance.without_conditions().ok_or_else(refused)?;
+            config.equivalent = config.equivalent.map(|other| Question { unconditional: true, ..other });
         }
-        if let Some(walks @ Walks { seed, number, steps }) = question.walks
-            && let wanted = (number > 0).then_some(walks)
-            && wanted != config.instance.walks()
+        if let Some(walks) = question.walks
+            && (walks.number > 0).then_some(walks) != config.instance.walks()
         {
-            let name = format!("{}:walks={number},{seed},{steps}", config.instance.name());
-            config.instance = config.instance.with_walks(name, wanted);
+            config.instance = config.instance.with_walks(walks);
             config.equivalent = None;
         }
         Ok(config)
@@ -186,7 +220,7 @@ impl Registry {
         if let Some(finding) = self.finding(&question.base) {
             return self.with_changes(&Question { base: finding.configuration.to_owned(), ..question.clone() });
         }
-        let entry = self.entry_of(Name::of(&question.base));
+        let entry = self.entry_of(question.parts());
         if let Some(shipped) = entry.and_then(|entry| entry.shipped) {
             return (shipped.configure)(question);
         }
@@ -205,7 +239,7 @@ impl Registry {
     /// The protocol that has configurations with the first part of this name.
     fn entry_of(&self, name: Name<'_>) -> Option<&Entry> {
         let has = |entry: &Entry, first: usize, variant: Option<&str>| {
-            let mut names = entry.instances.iter().take(first).map(|instance| Name::of(instance.name()));
+            let mut names = entry.instances.iter().take(first).map(|instance| instance.question().parts());
             names.any(|other| other.protocol == name.protocol && variant.is_none_or(|own| own == other.variant))
         };
         // All names of a built-in protocol start alike.
@@ -226,20 +260,29 @@ pub(super) fn build<P: Tunable>(
     tables: &Tables<P>,
     registration: Registration<P>,
 ) -> Result<ResolvedConfig, QuestionError> {
-    Ok(configure_from(question, tables)?.map(|instance| Arc::new(Typed(instance, registration))))
+    let erased = |Built { configuration, question }| -> Arc<dyn ModelInstance> {
+        Arc::new(Typed(configuration, registration, question))
+    };
+    Ok(configure_from(question, tables)?.map(erased))
 }
 
 /// Builds one configuration with its model's own type. For many, [`Registry::configure`] is faster.
 pub fn configure<P: Tunable>(question: &Question) -> Result<ResolvedConfig<Configuration<P>>, QuestionError> {
-    configure_from(question, &Tables::new())
+    Ok(configure_from(question, &Tables::new())?.map(|built| built.configuration))
+}
+
+/// A configuration, and the question that its name was printed from.
+struct Built<P: Tunable> {
+    configuration: Configuration<P>,
+    question: Question,
 }
 
 /// The name and the rules are looked up in `tables`, so that only the bounds cost time.
 fn configure_from<P: Tunable>(
     question: &Question,
     tables: &Tables<P>,
-) -> Result<ResolvedConfig<Configuration<P>>, QuestionError> {
-    let name = Name::of(&question.base);
+) -> Result<ResolvedConfig<Built<P>>, QuestionError> {
+    let name = question.parts();
     let origin = tables.origin(&question.base)?;
     let returned = returned(question, tables, &origin);
     // A hunt raises the general bounds later.
@@ -281,17 +324,13 @@ fn configure_from<P: Tunable>(
     let naming = design.as_release.as_ref().unwrap_or(&design.as_variant);
     let has_own_bugs = planted.is_some() || design.kept.iter().any(|bug| release::has_effect(bug, &in_model));
     let is_equivalent = design.as_release.is_some() && !has_own_bugs;
-    let equivalent = is_equivalent.then(|| full_name(question, &design.as_variant, &described));
+    let equivalent = is_equivalent.then(|| spelled(question, &design.as_variant, &described));
     let Configuration { reason, walks, ref protocol, .. } = tables.templates[naming.template];
     let protocol = protocol.rebuilt(naming.variant, design.rules.clone(), &bugs, bounds);
+    let question = spelled(question, naming, &described);
+    let configuration = Configuration { name: question.to_string(), tier: Tier::Full, reason, walks, protocol };
     Ok(ResolvedConfig {
-        instance: Configuration {
-            name: full_name(question, naming, &described),
-            tier: Tier::Full,
-            reason,
-            walks,
-            protocol,
-        },
+        instance: Built { configuration, question },
         protocol: P::NAME,
         bounds: described,
         rules: design.described.clone(),
@@ -303,11 +342,16 @@ fn configure_from<P: Tunable>(
     })
 }
 
-fn full_name(question: &Question, naming: &Naming, bounds: &[About]) -> String {
-    let mut name = naming.base.clone();
-    append_changes(&mut name, &naming.bounds, bounds);
-    name + &naming.rules
-        + if question.has_starter_bounds() && !question.unconditional { ":unconditional=false" } else { "" }
+/// The question in its one spelling: only the bounds and the rules that differ, under their own names and in their order.
+fn spelled(asked: &Question, naming: &Naming, bounds: &[About]) -> Question {
+    Question {
+        base: naming.base.clone(),
+        bounds: changed_bounds(&naming.bounds, bounds),
+        rules: naming.rules.clone(),
+        walks: None,
+        // Any other question becomes unconditional only if its model has conditions.
+        unconditional: asked.unconditional && asked.has_starter_bounds(),
+    }
 }
 
 /// The bug that the question's bounds bring back into one of Kafka's designs. Errors in them are left to [`configure`].

@@ -98,7 +98,8 @@ impl Registry {
 
     fn with_registration<P: Catalogue>(mut self, registration: &Registration<P>) -> Self {
         let instances = P::configurations().into_iter().map(|configuration| {
-            let instance: Arc<dyn ModelInstance> = Arc::new(Typed(configuration, registration.clone()));
+            let question = config::Question::unchanged(&configuration.name);
+            let instance: Arc<dyn ModelInstance> = Arc::new(Typed(configuration, registration.clone(), question));
             instance
         });
         self.protocols.retain(|entry| entry.name != P::NAME);

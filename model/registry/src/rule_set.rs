@@ -1,7 +1,5 @@
 //! The design that a question's name and rules give together. It is the same within any bounds.
 
-use std::fmt::Write;
-
 use fencepost_bugs::Bug;
 use fencepost_bugs::design::{Changed, Design};
 use serde_json::{Value, json};
@@ -43,8 +41,8 @@ pub(super) struct Naming {
     /// The name without changes, and the bounds that it has.
     pub(super) base: String,
     pub(super) bounds: Vec<About>,
-    /// The changed rules, each as `:rule.KEY=VALUE`.
-    pub(super) rules: String,
+    /// The changed rules.
+    pub(super) rules: Vec<(String, String)>,
     pub(super) variant: &'static str,
     /// The index of the configuration to copy.
     pub(super) template: usize,
@@ -59,7 +57,7 @@ impl<P: Tunable> RuleSet<P> {
         returned: Option<&'static Bug>,
     ) -> Result<Self, QuestionError> {
         let (family, variant) = (tables.family(), &tables.variants[origin.variant]);
-        let (mut name, mut mutant, mut start) = (Name::of(&question.base), origin.mutant, origin.design.clone());
+        let (mut name, mut mutant, mut start) = (question.parts(), origin.mutant, origin.design.clone());
         returned.inspect(|bug| start.plant(bug, true));
         let given = start.clone();
         let Changed { mut design, plain, notes, warnings } =
@@ -103,14 +101,14 @@ impl<P: Tunable> RuleSet<P> {
         let as_variant = Naming {
             base: Name { variant: same.name, ..name }.to_string(),
             bounds: about(P::keys(&mut tables.templates[template].protocol.bounds())),
-            rules: changes(&Design { planted: kept.clone(), ..family.starting_from(same, None) }, &design),
+            rules: design.changes_from(&Design { planted: kept.clone(), ..family.starting_from(same, None) }),
             variant: same.name,
             template,
         };
         let as_release = start.release.map(|release| Naming {
             base: Name { variant: &release.to_string(), ..name }.to_string(),
             bounds: with_feature_of(returned, origin.described.clone()),
-            rules: changes(&start, &design),
+            rules: design.changes_from(&start),
             variant: variant.name,
             template: origin.template,
         });
@@ -130,14 +128,6 @@ impl<P: Tunable> RuleSet<P> {
             assumptions,
         })
     }
-}
-
-/// The part of a name that turns `start` into `design`.
-fn changes(start: &Design, design: &Design) -> String {
-    design.changes_from(start).iter().fold(String::new(), |mut name, (key, value)| {
-        let _ = write!(name, ":rule.{key}={value}");
-        name
-    })
 }
 
 /// Switches on the feature whose absence brings the bug back. A name must say that it is off, even where that is the default.

@@ -76,7 +76,7 @@ impl Registry {
         for entry in self.protocols.iter().filter(|entry| matches(protocols, entry.name)) {
             let Some(release) = Release::of(entry.model(), rules) else { continue };
             let is_selected = |name: &&str| bounds.is_empty() || matches(bounds, name);
-            let registered = entry.instances.iter().map(|instance| (Name::of(instance.name()), instance.tier()));
+            let registered = entry.instances.iter().map(|instance| (instance.question().parts(), instance.tier()));
             let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
             let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name);
             let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0], Tier::Smoke)));
@@ -89,7 +89,8 @@ impl Registry {
                     continue;
                 };
                 let of_variant = format!("{}/{}/{bounds}", entry.name, release.variant);
-                let is_row = config.equivalent.as_ref() == Some(&of_variant) && entry.instance(&of_variant).is_some();
+                let is_row = config.equivalent == Some(Question::unchanged(&of_variant))
+                    && entry.instance(&of_variant).is_some();
                 differs |= !is_row;
                 expanded.assumptions.extend(config.assumptions);
                 // A row that the release leaves unchanged keeps its name, and so its expected verdicts.

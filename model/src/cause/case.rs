@@ -137,7 +137,7 @@ impl<'a> Diagnoser<'a> {
 
     /// The violation of the property with this id at which the path arrives.
     pub(crate) fn case_at(&self, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Case> {
-        let (question, script) = (Question::parse(instance.name()).ok()?, instance.script(path));
+        let (question, script) = (instance.question().clone(), instance.script(path));
         self.case(question, instance.find_property(property).ok()?, &script)
     }
 
@@ -320,7 +320,7 @@ impl<'a> Diagnoser<'a> {
 
     /// Moves each bound towards its value in the general bounds, as far as `test` finds the violation there.
     fn lower(&self, mut case: Case, test: &dyn Fn(&Case, Question) -> Option<Case>) -> Case {
-        let base = Name::of(&case.question.base);
+        let base = case.question.parts();
         let least = [Name { bounds: GENERAL, ..base }, base]
             .into_iter()
             .find_map(|name| self.registry.configure(&Question { base: name.to_string(), ..Question::default() }).ok());

@@ -3,7 +3,6 @@
 use fencepost_bugs::Bug;
 use fencepost_engine::path::Indices;
 use fencepost_registry::ModelInstance;
-use fencepost_registry::config::Question;
 
 use super::fitting_limits;
 use super::limits::judges_a_handler;
@@ -56,7 +55,7 @@ impl Diagnoser<'_> {
         });
         let undone = self.undone(&cause, case);
         // The name has only the rules that differ from its design, however the question has spelled them.
-        let came_later = cause.is_later_than(&Question::parse(case.config.instance.name()).expect("it is a name"));
+        let came_later = cause.is_later_than(case.config.question());
         Diagnosis { undone, came_later, ..Diagnosis::preliminary(cause, case) }
     }
 

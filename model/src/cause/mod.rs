@@ -32,7 +32,6 @@ mod words;
 use fencepost_bugs::Bug;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_registry::config::Question;
-use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 
 pub(crate) use case::{Case, Diagnoser, StorySearch};
@@ -174,7 +173,7 @@ impl Cause {
 
     /// True for a bug that started after the last release of the question's design, unless the user has changed that design.
     pub(crate) fn is_later_than(&self, question: &Question) -> bool {
-        let name = Name::of(&question.base);
+        let name = question.parts();
         let is_unchanged = name.mutant.is_none() && question.rules.is_empty();
         let since = self.kafka_bug().or(self.finding()).map(|bug| bug.since);
         let Some(since) = since.filter(|_| is_unchanged) else { return false };

@@ -5,7 +5,6 @@ use std::sync::LazyLock;
 use fencepost_engine::keys::text;
 use fencepost_fixtures::yaml;
 use fencepost_registry::config::ResolvedConfig;
-use fencepost_registry::names::Name;
 use indexmap::IndexMap;
 
 /// The rejected designs in a configuration, each with its rules' keys or `+MUTANT`, and its explanation.
@@ -14,7 +13,7 @@ pub(crate) fn rejected_in(config: &ResolvedConfig) -> Vec<(Vec<&'static str>, &'
         yaml::from_str(include_str!("rejected.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });
     let has = |rule: &str| match rule.strip_prefix('+') {
-        Some(mutant) => Name::of(config.instance.name()).mutant == Some(mutant),
+        Some(mutant) => config.question().parts().mutant == Some(mutant),
         None => config.rules.iter().any(|own| rule == format!("{}={}", own.name, text(&own.value))),
     };
     let present = REJECTED.iter().filter(|(design, _)| design.split(' ').all(has));

@@ -115,12 +115,10 @@ impl Repair {
         if bugs.is_empty() {
             return bugs;
         }
-        let (Ok(question), Some(shipped)) = (Question::parse(config.instance.name()), Shipped::named(config.model()))
-        else {
-            return Vec::new();
-        };
+        let Some(shipped) = Shipped::named(config.model()) else { return Vec::new() };
+        let question = config.question();
         let is_unreleased =
-            (shipped.variants)().iter().any(|one| one.name == Name::of(&question.base).variant && one.kafka.is_empty());
+            (shipped.variants)().iter().any(|one| one.name == question.parts().variant && one.kafka.is_empty());
         let sets = |key: &str| self.changes(key) || matches!(self, Self::Rule { key: own, .. } if is_part_of(own, key));
         if is_unreleased || question.rules.iter().any(|(key, _)| sets(key)) { Vec::new() } else { bugs }
     }
@@ -175,7 +173,7 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
     for repair in repairs {
         match repair {
             Repair::Mutant(mutant) => {
-                let name = Name::of(&question.base);
+                let name = question.parts();
                 // Without the mutant, the name can select other bounds. Kafka's fix keeps them.
                 match Bug::past().find(|bug| bug.protocol == name.protocol && bug.mutant == Some(mutant.as_str())) {
                     Some(bug) => question.rules.push((bug.key(), FIXED.to_owned())),
@@ -210,7 +208,7 @@ impl Repair {
     /// differences from Kafka, the findings' fixes, and the fixed variant's other rules.
     pub(crate) fn all(config: &ResolvedConfig) -> Vec<Self> {
         let Some([kafka, fixed]) = kafka_and_fixed(config) else { return Vec::new() };
-        let name = Name::of(config.instance.name().split(':').next().unwrap_or_default());
+        let name = config.question().parts();
         // A model can also show a finding of another model, and have its rule.
         let is_shared = |finding: &Bug| {
             Bug::limits_of(config.model()).iter().any(|limit| limit.attribution.finding == Some(finding.name))

@@ -11,7 +11,6 @@ use fencepost_bugs::design::is_part_of;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::limits::StopReason;
 use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_registry::names::Name;
 use fencepost_registry::{Registry, UnknownName};
 
 use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired};
@@ -41,8 +40,8 @@ pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry)
     let mut names: Vec<_> = Bug::all().map(|bug| bug.cause_name().to_owned()).collect();
     names.extend(config.rules.iter().map(|rule| format!("rule-{}", rule.name)));
     names.extend(Repair::all(config).into_iter().map(|repair| Cause::Design(repair).name("")));
-    for instance in registry.instances().filter(|instance| Name::of(instance.name()).protocol == config.protocol) {
-        names.extend(Name::of(instance.name()).mutant.map(str::to_owned));
+    for instance in registry.instances().filter(|instance| instance.question().parts().protocol == config.protocol) {
+        names.extend(instance.question().parts().mutant.map(str::to_owned));
         names.extend(instance.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));
     }
     let exact = names.iter().find(|name| name.eq_ignore_ascii_case(given)).cloned();

@@ -123,7 +123,7 @@ fn on_own_steps(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, 
     let violation = || {
         let (_, _, shortest) = run.paths().find(|(_, id, _)| id == property)?;
         let script = instance.stored_script(path.as_ref().unwrap_or(shortest)).ok()?;
-        diagnoser.case(Question::parse(instance.name()).ok()?, instance.find_property(property).ok()?, &script)
+        diagnoser.case(instance.question().clone(), instance.find_property(property).ok()?, &script)
     };
     let case = violation().ok_or("does not appear")?;
     if is_stopped(bug, &case, &diagnoser) { Ok(case) } else { Err("remains with its fix") }

@@ -81,7 +81,7 @@ pub(super) fn idle_rule(
     let differs = match story {
         Some(story) => story.differs(instance, baseline, limits),
         None if instance.state_space().is_some_and(|space| space.is_unlimited()) => {
-            let sample = instance.with_walks(instance.name().to_owned(), Some(UNLIMITED_WALKS));
+            let sample = instance.with_walks(UNLIMITED_WALKS);
             sample.differs_from(baseline, limits).and_then(|differs| differs.then_some(true).ok_or(StopReason::States))
         }
         None => {

@@ -102,8 +102,7 @@ impl fmt::Display for ExpectedVerdict {
 impl OwnCheck {
     /// True if the user has given this bound another value than the configuration has.
     pub(crate) fn changes(&self, key: &str) -> bool {
-        let resolved = Question::parse(self.config.instance.name()).unwrap_or_default();
-        resolved.bounds.iter().any(|(changed, _)| changed == key)
+        self.config.question().bounds.iter().any(|(changed, _)| changed == key)
             && self.story.as_ref().is_none_or(|story| is_given(&story.given, &self.config, key))
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use fencepost_engine::protocol::Tier;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{ModelInstance, Registry, matches};
 
 use super::CheckError;
@@ -112,7 +112,7 @@ impl Plan {
         }
         let count = self.jobs.len();
         for job in self.jobs.iter_mut().filter(|job| job.is_named || count <= FEW) {
-            job.config = Question::parse(job.instance.name()).and_then(|question| registry.configure(&question)).ok();
+            job.config = registry.configure(job.instance.question()).ok();
             job.is_named |= count == 1;
             job.explained = if job.is_named { u64::MAX } else { 0 };
         }

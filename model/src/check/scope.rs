@@ -39,7 +39,7 @@ pub(crate) fn has_only_faults_to_test(config: &ResolvedConfig, registry: &Regist
     if MEMBERSHIP.iter().any(|(model, bounds)| *model == config.model() && terms::meet(bounds, &value_of)) {
         return has_fault(instance);
     }
-    let name = Name::of(instance.name().split(':').next().unwrap_or_default());
+    let name = instance.question().parts();
     let question = Question { base: Name { variant: "fixed", ..name }.to_string(), ..Question::default() };
     let Ok(ResolvedConfig { instance: built_in, .. }) = registry.configure(&question) else { return false };
     let Some(space) = built_in.state_space().filter(|_| has_fault(instance)) else { return false };

@@ -276,7 +276,7 @@ fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Re
     let is_complete = check.config.instance.walks().is_none() && check.config.instance.conditions().is_empty();
     let verdict = if is_complete { ExpectedVerdict::Holds } else { ExpectedVerdict::NotViolated };
     expected.verdicts.extend(example.map(|property| (property, verdict)));
-    let base = Question::parse(registry.resolve(&check.given.base)?.name())?.base;
+    let base = registry.resolve(&check.given.base)?.question().base.clone();
     Ok(question_file::print(&Question { base, ..check.given.clone() }, &expected, registry)?)
 }
 

@@ -7,7 +7,6 @@ use std::io::IsTerminal;
 use clap::Args;
 use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
-use fencepost_registry::names::Name;
 use fencepost_registry::{Entry, Registry, UnknownName};
 
 use crate::error::CliError;
@@ -86,7 +85,7 @@ pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Res
                 .collect()
         }
         None => {
-            let names = entry.instances.iter().map(|instance| Name::of(instance.name()));
+            let names = entry.instances.iter().map(|instance| instance.question().parts());
             let names: BTreeSet<_> =
                 names.filter_map(|name| if arguments.mutants { name.mutant } else { Some(name.variant) }).collect();
             names.into_iter().map(|name| [name.to_owned(), String::new(), String::new()]).collect()

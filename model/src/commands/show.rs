@@ -8,7 +8,6 @@ use clap::{Args, ValueEnum};
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
-use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 
 use crate::cause::{Diagnoser, Length, Mistake, ViolatingPath};
@@ -372,8 +371,8 @@ fn mistake(diagnoser: &Diagnoser<'_>, instance: &dyn ModelInstance, path: &Indic
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
 fn violations(instance: &dyn ModelInstance, search: &Search, registry: &Registry) -> Result<String, CliError> {
     let name = instance.name();
-    let config = Question::parse(name).and_then(|question| registry.configure(&question)).ok();
-    let row_name = config.as_ref().and_then(|config| config.equivalent.as_deref()).unwrap_or(name);
+    let config = registry.configure(instance.question()).ok();
+    let row_name = &config.as_ref().map_or(instance.question(), |config| config.row()).to_string();
     let entry = registry.protocols.iter().find(|entry| entry.instance(row_name).is_some());
     let row = entry.and_then(|entry| Matrix::embedded(entry.model()).row(row_name).cloned());
     let source = match (instance.walks(), &row) {
@@ -389,11 +388,13 @@ fn violations(instance: &dyn ModelInstance, search: &Search, registry: &Registry
         instance.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
     let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
-    let (diagnoser, question) = (Diagnoser::quick(registry), Question::parse(name)?);
+    let diagnoser = Diagnoser::quick(registry);
     for property in &failing {
         // A violation that a short search does not reach gets its cause from `--violates`.
-        let found =
-            diagnoser.shortest(&question, instance.find_property(property.id)?, &diagnoser.limits).ok().flatten();
+        let found = diagnoser
+            .shortest(instance.question(), instance.find_property(property.id)?, &diagnoser.limits)
+            .ok()
+            .flatten();
         let cause = found.and_then(|violation| diagnoser.diagnose(&violation).words(Length::Short));
         let cause = cause.map_or_default(|words| format!(", {words}"));
         let _ = writeln!(text, "  {}: {} steps{cause}", instance.property_title(property.id), fails[property.id]);

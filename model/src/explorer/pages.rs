@@ -212,10 +212,10 @@ impl<'a> Pages<'a> {
     /// that of the counterexample.
     fn left(&self, violating: ViolatingPath<'_>, fix: &Fix, sides: Sides, names_causes: bool) -> Vec<Value> {
         let cause_of = |id: &str| {
-            let name = fix.outcome.as_ref().map_or(violating.instance.name(), |(instance, _)| instance.name());
-            let mut question = Question::parse(name).ok()?;
+            let own = violating.instance.question();
+            let mut question = fix.outcome.as_ref().map_or(own, |(instance, _)| instance.question()).clone();
             if fix.outcome.is_none() {
-                let base = Name { variant: "fixed", mutant: None, ..Name::of(&question.base) }.to_string();
+                let base = Name { variant: "fixed", mutant: None, ..question.parts() }.to_string();
                 question = Question { base, rules: Vec::new(), ..question };
             }
             let diagnoser = Diagnoser::quick(self.1);

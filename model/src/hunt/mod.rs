@@ -59,7 +59,6 @@ use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
@@ -361,7 +360,7 @@ impl<'a> Hunt<'a> {
             has_panicked: false,
             failed_assertion: None,
         };
-        let variant = Name::of(&question.base).variant;
+        let variant = question.parts().variant;
         Ok(Self {
             is_fixed_variant: Shipped::named(config.model()).is_some_and(|one| ["fixed", one.fixed].contains(&variant)),
             baseline: None,

@@ -104,7 +104,7 @@ impl Stored {
 
     /// True if the path still leads to its violation in its own design, within the bounds of `question`.
     fn fits(&self, diagnoser: &Diagnoser<'_>, question: &Question) -> bool {
-        let base = Name { bounds: GENERAL, ..Name::of(&self.origin.base) }.to_string();
+        let base = Name { bounds: GENERAL, ..self.origin.parts() }.to_string();
         let own = Question { base, bounds: question.bounds.clone(), ..self.origin.clone() };
         catch_unwind(AssertUnwindSafe(|| self.case(diagnoser, own).is_some())).unwrap_or(false)
     }
@@ -306,7 +306,7 @@ impl Hunt<'_> {
     fn is_asked_for(&self, stored: &Stored) -> bool {
         let about = Some(stored.about.as_str());
         let fix = Bug::modelled_finding(&stored.about).and_then(|finding| finding.rule);
-        let mutant = Name::of(&self.question.base).mutant;
+        let mutant = self.question.parts().mutant;
         let has_changed = |rule: &str| self.design.changed_rules.iter().any(|(key, _)| key == rule);
         let is_undone = |bug: &Bug| {
             mutant.is_some() && bug.mutant == mutant

@@ -13,8 +13,7 @@ use fencepost_engine::events::Observed;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::{effort, fair};
 use fencepost_registry::UnknownName;
-use fencepost_registry::config::{Question, ResolvedConfig};
-use fencepost_registry::names::Name;
+use fencepost_registry::config::ResolvedConfig;
 
 use super::Hunt;
 use super::baseline::{Compared, Effect, Presence};
@@ -125,7 +124,7 @@ impl Entry {
 
     /// The bounds that differ from the least ones.
     pub(super) fn bounds(&self) -> Change {
-        Change(Question::parse(self.case.config.instance.name()).expect("it is a name").bounds)
+        Change(self.case.config.question().bounds.clone())
     }
 
     /// Lower is more telling: a path of the user's design, a worse harm, and then a path that is known to be the shortest.
@@ -249,7 +248,7 @@ impl Found {
         let fixed = repair.findings(config.model()).chain(parts.filter(|one| one.protocol == config.model()));
         let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());
         let is_new = || repair.findings(config.model()).next().is_none();
-        let mutant = Name::of(config.instance.name().split(':').next().unwrap_or_default()).mutant;
+        let mutant = config.question().parts().mutant;
         let Observed { faults, .. } = config.instance.observed().unwrap_or_default();
         let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
         let mut limits =

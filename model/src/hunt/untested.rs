@@ -38,7 +38,7 @@ impl Hunt<'_> {
         let differs = |(bounds, walks): (Change, Option<Walks>)| {
             let (question, own) = self.within(bounds)?;
             let other = Question { rules: without.changed_rules.clone(), ..question };
-            let own = own.instance.with_walks(String::new(), walks);
+            let own = own.instance.with_walks(walks.unwrap_or(Question::EXHAUSTIVE));
             own.differs_from(self.diagnoser.registry.configure(&other).ok()?.instance.as_ref(), &limits).ok()
         };
         let all: Vec<_> = fixed.chain(drawn).chain(stored).collect();

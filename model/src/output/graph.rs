@@ -15,7 +15,6 @@ use fencepost_engine::simulate::random_path;
 use fencepost_engine::world::{ActionOf, World, WorldState};
 use fencepost_fencing::Fencing;
 use fencepost_registry::config::{Question, ResolvedConfig, configure};
-use fencepost_registry::names::Name;
 use fencepost_replication::Replication;
 use fencepost_run::ignore_closed_pipe;
 use indexmap::IndexSet;
@@ -30,7 +29,7 @@ use crate::error::CliError;
 /// random walks that `name` asks for.
 pub(crate) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliError> {
     let question = Question::parse(name)?;
-    match Name::of(&question.base).protocol {
+    match question.parts().protocol {
         "fencing" => print(configure::<Fencing>(&question)?, &[], &question, states, path),
         "compaction" => print(configure::<Compaction>(&question)?, &[], &question, states, path),
         "replication" => {

@@ -9,7 +9,6 @@ use fencepost_bugs::design::PRESENT;
 use fencepost_engine::keys::text;
 use fencepost_fixtures::yaml;
 use fencepost_registry::config::ResolvedConfig;
-use fencepost_registry::names::Name;
 use serde::Deserialize;
 
 type Pair = (String, String);
@@ -50,7 +49,7 @@ static OUTDATED: LazyLock<Vec<Outdated>> = LazyLock::new(|| {
 
 impl Outdated {
     fn is_of(&self, start: &ResolvedConfig) -> bool {
-        let variant = Name::of(start.instance.name()).variant;
+        let variant = start.instance.question().parts().variant;
         let is_in_range =
             |release| self.from.is_none_or(|from| from <= release) && self.before.is_some_and(|end| release < end);
         self.model == start.model()

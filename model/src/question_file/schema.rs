@@ -6,8 +6,7 @@ use fencepost_bugs::Bug;
 use fencepost_bugs::design::STATES;
 use fencepost_bugs::names::is_id;
 use fencepost_engine::keys::About;
-use fencepost_registry::config::{MAX_WALK_STEPS, Question, QuestionError};
-use fencepost_registry::names::Name;
+use fencepost_registry::config::{MAX_WALK_STEPS, QuestionError};
 use fencepost_registry::{Entry, ModelInstance, Registry};
 use serde_json::{Map, Value, json};
 
@@ -26,7 +25,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
     let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
     let mut protocols = Vec::new();
     for instance in registry.protocols.iter().filter_map(with_all_properties) {
-        let config = registry.configure(&Question::parse(instance.name())?)?;
+        let config = registry.configure(instance.question())?;
         let names =
             instance.properties().into_iter().flat_map(|property| [property.id, instance.property_name(property.id)]);
         let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
@@ -46,7 +45,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         let lists =
             ["untested", "accepted"].map(|key| (key.to_owned(), json!({"type": "array", "items": {"type": "string"}})));
         protocols.push(json!({"title": config.protocol, "properties": {
-            "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(instance.name()).protocol)},
+            "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", instance.question().parts().protocol)},
             "set": mapping(key_schemas(&config.bounds)),
             "rules": rules,
             "steps": vocabulary.map_or(json!(false), Vocabulary::schema),

@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use fencepost_engine::harness::{LATEST_STARTER, THREE_BROKER_STARTER};
 use fencepost_fixtures::yaml;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::names::Name;
 
 use crate::embedded::{Model, Starter};
@@ -20,8 +20,11 @@ const WITH_THREE_BROKERS: Starter = Starter { property: "isr-has-committed", uns
 impl Starter {
     /// Returns `None` if the configuration has other bounds.
     pub(crate) fn of(config: &ResolvedConfig) -> Option<&'static Self> {
-        let question = Question::parse(config.instance.name()).ok().filter(Question::has_starter_bounds)?;
-        if Name::of(&question.base).bounds == THREE_BROKER_STARTER {
+        let question = config.question();
+        if !question.has_starter_bounds() {
+            return None;
+        }
+        if question.parts().bounds == THREE_BROKER_STARTER {
             return Some(&WITH_THREE_BROKERS);
         }
         Model::named(config.model()).map(|model| &model.starter)

@@ -65,7 +65,7 @@ fn limit_shown(limit: &Bug, steps: &Record, release: KafkaRelease, registry: &Re
         (Name::of(&steps.configuration).protocol, Diagnoser::quick(registry), release.to_string());
     let (instance, stored) =
         (registry.resolve(&steps.configuration).ok()?, Question::parse(&steps.configuration).ok()?);
-    let base = Name { variant: &version, ..Name::of(&stored.base) }.to_string();
+    let base = Name { variant: &version, ..stored.parts() }.to_string();
     let question = Question { base, rules: Release::of(protocol, &version)?.fixes(), ..stored };
     let property = instance.find_property(&steps.property).ok()?;
     let script = instance.script(&steps.path.parse().ok()?);

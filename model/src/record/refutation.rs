@@ -41,7 +41,7 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
             config.bound(&key).filter(|value| is_free && is_on(value)).map(|on| format!("{key}={}", text(&on))),
         );
     }
-    pins.insert(0, Name { bounds: GENERAL, ..Name::of(&case.question.base) }.to_string());
+    pins.insert(0, Name { bounds: GENERAL, ..case.question.parts() }.to_string());
     Some(pins.join(":"))
 }
 

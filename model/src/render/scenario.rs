@@ -7,7 +7,6 @@ use std::fmt::Write;
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
-use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, RenderError};
 
 use super::steps::first_violations;
@@ -31,7 +30,7 @@ pub(crate) fn main_violation(
     path: &Indices,
     preferred: Option<&str>,
 ) -> Option<&'static str> {
-    let (timeline, protocol) = (instance.timeline(path)?, Name::of(instance.name()).protocol);
+    let (timeline, protocol) = (instance.timeline(path)?, instance.question().parts().protocol);
     let violated = instance.properties().into_iter().map(|one| one.id).filter(|id| timeline.verdict(id).is_some());
     violated.min_by_key(|id| (Some(*id) != preferred, harm_rank(protocol, id)))
 }

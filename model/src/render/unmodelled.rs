@@ -8,7 +8,6 @@ use fencepost_bugs::names::{cites, is_id, normalized, traces_citing};
 use fencepost_bugs::{Bug, Status};
 use fencepost_engine::program;
 use fencepost_registry::Registry;
-use fencepost_registry::names::Name;
 
 use crate::render::text::{paragraph, wrapped};
 
@@ -63,7 +62,7 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
         let mutants = entry.shipped.map_or_default(|shipped| (shipped.mutants)());
         for (mutant, summary) in mutants.iter().filter(|(_, summary)| cites(summary, &id)) {
             out += &paragraph(&format!("The mutant {mutant} of {}: {summary}", entry.name));
-            let shown = entry.instances.iter().find(|one| Name::of(one.name()).mutant == Some(mutant));
+            let shown = entry.instances.iter().find(|one| one.question().parts().mutant == Some(mutant));
             out.extend(shown.map(|one| format!("    {} show {}\n", program(), one.name())));
         }
     }

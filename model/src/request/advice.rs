@@ -112,7 +112,7 @@ pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         ));
     }
     if let Ok(general) = registry.least_bounds(word).and_then(|name| registry.resolve(&name)) {
-        let bounds = if Name::of(general.name()).bounds == GENERAL { LATEST_STARTER } else { "BOUNDS" };
+        let bounds = if general.question().parts().bounds == GENERAL { LATEST_STARTER } else { "BOUNDS" };
         return Some(format!(
             "`{word}` is only a design. Add its bounds, as in `{word}/{bounds}`, or use `{program} hunt {word}`"
         ));
@@ -130,7 +130,7 @@ pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         ));
     }
     let with = |kind: &str, has: &dyn Fn(Name<'_>) -> bool| {
-        let example = registry.instances().find(|instance| has(Name::of(instance.name())))?.name();
+        let example = registry.instances().find(|instance| has(instance.question().parts()))?.name();
         Some(format!("`{word}` is only {kind}. Give a configuration's full name, such as {example}"))
     };
     let of_property = || {

@@ -27,11 +27,11 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
     for (index, causes) in &expected.causes {
         all.extend(causes.iter().map(|cause| pair(*index, cause.clone())));
     }
-    let Ok(question) = Question::parse(instance.name()) else { return (expected, all) };
+    let question = instance.question().clone();
     let diagnoser = Story::diagnoser(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
     let matrix = Matrix::embedded(check.config.model());
-    let row = matrix.row(check.config.row_name()).filter(|_| check.file.is_none());
+    let row = matrix.row(&check.config.row().to_string()).filter(|_| check.file.is_none());
     for (index, property) in instance.properties().iter().enumerate() {
         let is_asked = expected.verdicts.get(&index).is_some_and(|verdict| verdict.is_failure());
         let is_recorded = row.is_some_and(|row| row.fails.contains_key(property.id));

@@ -91,7 +91,7 @@ impl Hunted {
             }
         })?;
         // The hunt must not switch on a feature that the release lacks.
-        let Name { protocol, variant, .. } = Name::of(&question.base);
+        let Name { protocol, variant, .. } = question.parts();
         let missing =
             Release::of(registry.model_of(protocol), variant).as_ref().map_or_default(Release::missing_bounds);
         question.bounds.splice(..0, missing);

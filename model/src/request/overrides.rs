@@ -91,7 +91,7 @@ impl Overrides {
             let config = registry.configure(&given).map_err(|error| with_meant_keys(error, &given, registry))?;
             warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &config);
             warn_of_idle_rules(&self.rule, &question_named(name, registry)?, registry);
-            let is_renamed = name.split(':').next() != config.instance.name().split(':').next();
+            let is_renamed = name.split(':').next() != Some(&config.question().base);
             checks.push(OwnCheck {
                 expected: Expected::default(),
                 file: None,

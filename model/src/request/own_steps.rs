@@ -90,7 +90,7 @@ fn choose(instance: &dyn ModelInstance, path: &Indices, words: &str, registry: &
 
 /// The flags for one or two bounds with which the same steps run, and an action with these words can follow.
 fn allowing_bounds(instance: &dyn ModelInstance, path: &Indices, wanted: &str, registry: &Registry) -> Option<String> {
-    let (question, script) = (Question::parse(instance.name()).ok()?, instance.script(path));
+    let (question, script) = (instance.question().clone(), instance.script(path));
     let keys = registry.configure(&question).ok()?.bounds;
     let raised: Vec<_> =
         keys.iter().flat_map(|key| wider(key).into_iter().map(|value| (key.name.clone(), value))).collect();

@@ -30,9 +30,9 @@ pub(crate) fn design(
     flags: &[(String, String)],
     registry: &Registry,
 ) -> String {
-    let Name { variant, mutant, .. } = Name::of(&given.base);
+    let Name { variant, mutant, .. } = given.parts();
     // A variant such as `kafka-4.3` lacks the bugs that Kafka fixed after that release.
-    let is_release = Name::of(config.instance.name()).variant.starts_with(|c: char| c.is_ascii_digit());
+    let is_release = config.question().parts().variant.starts_with(|c: char| c.is_ascii_digit());
     let is_whole =
         |release: &KafkaRelease| is_release || !variant.starts_with("kafka-") || *release == KafkaRelease::latest();
     let variant = match KafkaRelease::named(variant).filter(is_whole) {

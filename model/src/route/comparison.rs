@@ -160,12 +160,11 @@ impl Asked<'_> {
     ) -> Result<Table, QuestionError> {
         let (registry, (question, changes)) = (self.registry, self.changed(configuration)?);
         let before = registry.configure(&question)?;
-        let with =
-            with_fix(Question::parse(before.instance.name())?).map(|with| registry.configure(&with)).transpose()?;
+        let with = with_fix(before.instance.question().clone()).map(|with| registry.configure(&with)).transpose()?;
         // The latest release has the name of its row in the matrix, if it equals one.
         let today = || {
-            let release = registry.configure(&in_release(before.instance.name(), KafkaRelease::latest(), registry)?)?;
-            registry.configure(&Question::parse(release.row_name())?)
+            let release = registry.configure(&in_release(before.question(), KafkaRelease::latest(), registry)?)?;
+            registry.configure(release.row())
         };
         let latest = if is_today(&before) { None } else { today().ok() };
         let columns = [(Column::Before, Some(before)), (Column::With, with), (Column::Latest, latest)];
@@ -176,7 +175,7 @@ impl Asked<'_> {
     /// Adds the user's rules on top of the fix, in each table whose model has them.
     fn add_rules(&self, tables: &mut [Table]) -> Result<(), QuestionError> {
         let add = |table: &mut Table| {
-            let mut question = Question::parse(table.column(Column::With).unwrap_or(table.before()).instance.name())?;
+            let mut question = table.column(Column::With).unwrap_or(table.before()).instance.question().clone();
             question.rules.extend_from_slice(&self.changes.rules);
             let at = table.columns.iter().filter(|(column, _)| *column != Column::Latest).count();
             table.columns.insert(at, (Column::Change, self.registry.configure(&question)?));

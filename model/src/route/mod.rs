@@ -100,12 +100,11 @@ fn at_first_decision(mistake: Mistake, timeline: &Timeline) -> Mistake {
     mistake
 }
 
-/// The release within the bounds of `configuration`, even if their name means other bounds for that release.
-fn in_release(configuration: &str, release: KafkaRelease, registry: &Registry) -> Result<Question, QuestionError> {
-    let own = Question::parse(configuration)?;
-    let wanted = registry.configure(&own)?.bounds;
-    let base = Name { variant: &release.to_string(), mutant: None, ..Name::of(&own.base) }.to_string();
-    let mut question = Question { base, rules: Vec::new(), ..own };
+/// The release within the bounds of `own`, even if their name means other bounds for that release.
+fn in_release(own: &Question, release: KafkaRelease, registry: &Registry) -> Result<Question, QuestionError> {
+    let wanted = registry.configure(own)?.bounds;
+    let base = Name { variant: &release.to_string(), mutant: None, ..own.parts() }.to_string();
+    let mut question = Question { base, rules: Vec::new(), ..own.clone() };
     let named = registry.configure(&question)?;
     let differing = wanted.iter().filter(|key| named.bound(&key.name).as_ref() != Some(&key.value));
     question.bounds.extend(differing.map(|key| (key.name.clone(), text(&key.value))));
@@ -114,8 +113,11 @@ fn in_release(configuration: &str, release: KafkaRelease, registry: &Registry) -
 
 /// The release that a configuration stands for, unless it has a mutant or changed rules.
 pub(crate) fn release_of(instance: &dyn ModelInstance) -> Option<KafkaRelease> {
-    let name =
-        Some(Name::of(instance.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
+    let question = instance.question();
+    let name = question.parts();
+    if name.mutant.is_some() || !question.rules.is_empty() {
+        return None;
+    }
     let version = KafkaRelease::named(name.variant).filter(|release| release.to_string() == name.variant);
     let latest = KafkaRelease::latest();
     version
@@ -126,13 +128,13 @@ pub(crate) fn release_of(instance: &dyn ModelInstance) -> Option<KafkaRelease> {
 pub(crate) fn baseline_of(question: &Question, config: &ResolvedConfig) -> Question {
     let mut bounds = question.bounds.clone();
     bounds.retain(|(name, _)| !config.bounds.iter().any(|key| key.has_kafka_name(name)));
-    let base = Name { mutant: None, ..Name::of(&question.base) }.to_string();
+    let base = Name { mutant: None, ..question.parts() }.to_string();
     Question { base, bounds, rules: Vec::new(), ..question.clone() }
 }
 
 /// A design without changes, as in "Kafka 4.4.0" or "the fixed variant".
 pub(crate) fn design_in_words(config: &ResolvedConfig) -> String {
-    let variant = Name::of(config.instance.name()).variant;
+    let variant = config.question().parts().variant;
     match release_of(config.instance.as_ref()) {
         Some(release) => format!("Kafka {release}"),
         None if Shipped::named(config.model()).is_some_and(|one| one.fixed == variant) => {

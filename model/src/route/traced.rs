@@ -6,6 +6,7 @@
 use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
 use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 use fencepost_registry::release::Release;
 
 use super::{NamedBug, Violation, designs, in_release};
@@ -42,7 +43,7 @@ impl NamedBug {
         let later = lines().into_iter().filter(|line| *line > release);
         let start =
             [release].into_iter().chain(later).find(|it| is_modelled(protocol, *it) && bug.is_modelled_in(*it))?;
-        let mut question = in_release(&configuration, start, registry).ok()?;
+        let mut question = in_release(&Question::parse(&configuration).ok()?, start, registry).ok()?;
         question.bounds.extend(Release::of(protocol, &start.to_string())?.missing_bounds());
         let newer = release.bugs().filter(|other| other.protocol == *protocol && !other.affects(start));
         let newer = newer.filter(|other| Repair::of(other).is_some() && !other.is_withdrawn());

@@ -45,11 +45,12 @@ fn check(base: &str, changes: &[Change], seed: u64) {
     }
     let name = current.instance.name();
     assert_eq!(values(&config(name).expect(name).bounds), values(&current.bounds));
-    let with_walks = |walks| current.instance.with_walks(name.to_owned(), walks);
-    let sampled = with_walks(Some(Walks { seed, number: 3, steps: 200 }));
+    assert_eq!(&Question::parse(name).expect(name), current.question(), "a name reads back as its question");
+    let with_walks = |walks| current.instance.with_walks(walks);
+    let sampled = with_walks(Walks { seed, number: 3, steps: 200 });
     let walk = || sampled.count(Order::BreadthFirst, 1, &Limits::default(), &Silent);
     assert!(catch_unwind(AssertUnwindSafe(walk)).is_ok(), "{name}");
-    assert_eq!(with_walks(None).state_space().expect(name).audit(20, false).err(), None, "{name}");
+    assert_eq!(with_walks(Question::EXHAUSTIVE).state_space().expect(name).audit(20, false).err(), None, "{name}");
 }
 
 fn values(keys: &[About]) -> Vec<(String, String)> {

@@ -33,6 +33,8 @@ use crate::traces::Exporter;
 pub trait ModelInstance: Claims + Search + Sampling + Paths + Stories + Describe + Send + Sync {
     /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     fn name(&self) -> &str;
+    /// The question that the name was printed from. It has only the bounds and the rules that differ from its base.
+    fn question(&self) -> &Question;
     /// Returns the name that selects a built-in model's variants, matrix, findings and other data. For a user's protocol,
     /// that is [`OWN_MODEL`](crate::OWN_MODEL), even if it has a built-in one's name.
     fn model(&self) -> &'static str;
@@ -44,12 +46,11 @@ pub trait ModelInstance: Claims + Search + Sampling + Paths + Stories + Describe
     fn walks(&self) -> Option<Walks>;
     /// The exporter of a user's protocol. Those of the built-in models are in `fencepost-model`.
     fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>>;
-    /// Returns a copy of this configuration called `name`. It is checked by `walks`, or by an exhaustive search if that
-    /// is `None`.
-    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn ModelInstance>;
-    /// The same configuration under another name, with every property claimed in every state. `None` if the model keeps
+    /// Returns a copy of this configuration that is checked by these walks, or by a search if their number is 0.
+    fn with_walks(&self, walks: Walks) -> Arc<dyn ModelInstance>;
+    /// The same configuration with every property claimed in every state. `None` if the model keeps
     /// its conditions.
-    fn without_conditions(&self, name: String) -> Option<Arc<dyn ModelInstance>>;
+    fn without_conditions(&self) -> Option<Arc<dyn ModelInstance>>;
     /// The model with its rules and bounds.
     fn protocol(&self) -> &dyn Any;
     /// Changes the bounds of a protocol from another crate.

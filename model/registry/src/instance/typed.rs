@@ -11,15 +11,20 @@ use fencepost_engine::world::World;
 use stateright::Property as Always;
 
 use super::ModelInstance;
-use crate::changes::{about, append_changes, apply_bounds, apply_rules};
+use crate::changes::{about, apply_bounds, apply_rules, changed_bounds};
 use crate::config::{Question, QuestionError, ResolvedConfig};
 use crate::registration::Registration;
 use crate::traces::Exporter;
 
-/// A configuration with the registration of its protocol.
-pub(crate) struct Typed<P: Catalogue>(pub(crate) Configuration<P>, pub(crate) Registration<P>);
+/// A configuration with the registration of its protocol, and the question that its name was printed from.
+pub(crate) struct Typed<P: Catalogue>(pub(crate) Configuration<P>, pub(crate) Registration<P>, pub(crate) Question);
 
 impl<P: Catalogue> Typed<P> {
+    /// A changed copy, named after its question.
+    fn changed(&self, configuration: Configuration<P>, question: Question) -> Arc<dyn ModelInstance> {
+        Arc::new(Self(Configuration { name: question.to_string(), ..configuration }, self.1.clone(), question))
+    }
+
     pub(super) fn world(&self) -> World<P> {
         World::new(self.0.protocol.clone())
     }
@@ -54,6 +59,10 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
         &self.0.name
     }
 
+    fn question(&self) -> &Question {
+        &self.2
+    }
+
     fn model(&self) -> &'static str {
         self.1.model
     }
@@ -70,14 +79,18 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
         self.0.walks
     }
 
-    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn ModelInstance> {
-        Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1.clone()))
+    fn with_walks(&self, walks: Walks) -> Arc<dyn ModelInstance> {
+        let configuration = Configuration { walks: (walks.number > 0).then_some(walks), ..self.0.clone() };
+        self.changed(configuration, Question { walks: Some(walks), ..self.2.clone() })
     }
 
-    fn without_conditions(&self, name: String) -> Option<Arc<dyn ModelInstance>> {
+    fn without_conditions(&self) -> Option<Arc<dyn ModelInstance>> {
         let protocol = self.0.protocol.without_conditions();
-        let dropped = protocol.conditions().is_empty();
-        dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1.clone())) as _)
+        if !protocol.conditions().is_empty() {
+            return None;
+        }
+        let question = Question { unconditional: true, ..self.2.clone() };
+        Some(self.changed(Configuration { protocol, ..self.0.clone() }, question))
     }
 
     fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>> {
@@ -89,15 +102,15 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
     }
 
     fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {
-        let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
+        let mut protocol = self.0.protocol.clone();
         let before = about(protocol.adjustable());
         apply_bounds(&question.base, &question.bounds, &mut protocol.adjustable(), &[])?;
         apply_rules(&question.base, &question.rules, &mut [], &before)?;
         let bounds = about(protocol.adjustable());
-        append_changes(&mut name, &before, &bounds);
+        let changed = Question { bounds: changed_bounds(&before, &bounds), ..self.2.clone() };
         let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
-        let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
-        let instance = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1.clone()));
+        let tier = if changed.bounds.is_empty() { self.0.tier } else { Tier::Full };
+        let instance = self.changed(Configuration { tier, protocol, ..self.0.clone() }, changed);
         Ok(ResolvedConfig::without_rules(instance, P::NAME, bounds))
     }
 }

@@ -51,7 +51,7 @@ impl Hunt<'_> {
 impl Sides {
     /// True if a few random walks meet a step in which the designs differ.
     pub(super) fn differ_on_walks(&self, limits: &Limits) -> bool {
-        let walking = self.changed.instance.with_walks(String::new(), Some(WALKS));
+        let walking = self.changed.instance.with_walks(WALKS);
         walking.differs_from(self.baseline.instance.as_ref(), limits) == Ok(true)
     }
 

@@ -8,7 +8,6 @@ use fencepost_engine::flags::ones;
 use fencepost_engine::keys::text;
 use fencepost_engine::outcome::Service;
 use fencepost_registry::config::Question;
-use fencepost_registry::names::Name;
 
 use super::experiment::Sides;
 use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired};
@@ -116,7 +115,7 @@ impl Hunt<'_> {
 
     /// Undoes one of the user's changes at a time. If no single one removes the harm, the cause is the first.
     fn cause_of_cost(&self, sides: &Sides, harmful: &Harmful) -> String {
-        let mutant = Name::of(&self.question.base).mutant.map(|mutant| Repair::Mutant(mutant.to_owned()));
+        let mutant = self.question.parts().mutant.map(|mutant| Repair::Mutant(mutant.to_owned()));
         let rules = sides.baseline.rules.iter().zip(&sides.changed.rules).filter(|(old, new)| old.value != new.value);
         let rules = rules.map(|(old, _)| Repair::rule(&old.name, &text(&old.value)));
         let changes: Vec<_> = mutant.into_iter().chain(rules).collect();

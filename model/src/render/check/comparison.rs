@@ -2,7 +2,7 @@
 
 use fencepost_bugs::KafkaRelease;
 use fencepost_engine::keys::text;
-use fencepost_registry::names::Name;
+use fencepost_registry::config::Question;
 use fencepost_registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
 
@@ -15,16 +15,17 @@ use crate::route::design_in_words;
 
 /// The protocol and the bounds, which the runs of one table share.
 pub(super) fn scenario(run: &Run) -> String {
-    let parts = Name::of(run.instance.name()).bounds.split(':').filter(|part| !part.starts_with("rule."));
-    format!("{}, {}", run.job.protocol, parts.collect::<Vec<_>>().join(":"))
+    let question = run.instance.question();
+    let bounds = Question { base: question.parts().bounds.to_owned(), rules: Vec::new(), ..question.clone() };
+    format!("{}, {bounds}", run.job.protocol)
 }
 
 /// The variant, and then its mutant and its changed rules.
 fn design(run: &Run) -> Vec<String> {
-    let name = Name::of(run.instance.name());
+    let name = run.instance.question().parts();
     let is_fixed = Shipped::named(run.instance.model())
         .is_some_and(|one| one.fixed == name.variant && !one.fixed.starts_with("kafka-"));
-    let rules = name.bounds.split(':').filter_map(|part| part.strip_prefix("rule.")).map(str::to_owned);
+    let rules = run.instance.question().rules.iter().map(|(key, value)| format!("{key}={value}"));
     let variant = if is_fixed { "fixed" } else { name.variant };
     [variant.to_owned()].into_iter().chain(name.mutant.map(|mutant| format!("+{mutant}"))).chain(rules).collect()
 }

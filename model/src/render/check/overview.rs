@@ -63,7 +63,7 @@ pub(super) fn protocol(runs: &[&Run]) -> String {
         .filter(|name| !name.starts_with("kafka-"));
     let (mut violated, mut mutants) = (IndexMap::<_, BTreeSet<_>>::new(), IndexMap::new());
     for (run, verdict) in runs.iter().flat_map(|run| run.judged.verdicts.iter().map(move |verdict| (run, verdict))) {
-        match Name::of(run.instance.name()) {
+        match run.instance.question().parts() {
             Name { mutant: Some(mutant), .. } if matches!(verdict.expected, Answer::FailsIn(_)) => {
                 *mutants.entry(mutant).or_insert(true) &= verdict.as_expected;
             }
@@ -82,7 +82,7 @@ pub(super) fn protocol(runs: &[&Run]) -> String {
     };
     let findings = Bug::modelled_findings().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
     let sampled =
-        runs.iter().filter(|run| run.instance.walks().is_some()).map(|run| Name::of(run.instance.name()).bounds);
+        runs.iter().filter(|run| run.instance.walks().is_some()).map(|run| run.instance.question().parts().bounds);
     let left = runs.iter().flat_map(|run| &run.unviolated).flat_map(|rest| &rest.unchecked).map(|left| left.when);
     let mut lists = vec![
         ("Kafka bugs:".to_owned(), findings.map(|finding| finding.name.to_owned()).collect()),
