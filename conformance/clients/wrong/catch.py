@@ -35,7 +35,7 @@ def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: s
         if trace["verdict"] == "failed":
             outcomes[trace["id"]] = f"{trace['why']['differences'][0]['got']}: {notes[trace['id']]}"
         elif trace["verdict"] == "broken":
-            outcomes[trace["id"]] = f"broken: {trace['why']['message']} {trace['why']['standard_error']}"
+            outcomes[trace["id"]] = f"broken: {trace['why']['message']}"
         elif "needlessly" in notes.get(trace["id"], ""):
             outcomes[trace["id"]] = notes[trace["id"]]
     return outcomes

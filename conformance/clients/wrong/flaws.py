@@ -552,6 +552,28 @@ class KeepsItsPartitionsWhenFenced(Member):
         self.drop_stored(partitions)
 
 
+class CommitsWithoutItsEpoch(Member):
+    """Commits its old offsets with the epoch -1 after it has lost its partitions."""
+
+    case = "eager", "busy-removed", "committed without its epoch"
+
+    def lose(self, partitions: set[int]) -> None:
+        if old := {index: offset for index, offset in self.stored.items() if index in partitions}:
+            wire.commit(self.port(), "", -1, old)
+        super().lose(partitions)
+
+
+class ExitsAfterItsOwnError(Member):
+    """Is fenced for a commit with a generation that it never had, and exits."""
+
+    case = "eager", "handover", "exited after an error"
+
+    def commit_on_revoke(self, partitions: set[int]) -> None:
+        if partitions:
+            wire.commit(self.port(), self.id, self.epoch + 7, self.stored)
+            sys.exit(1)
+
+
 class NeverRejoinsWhenFenced(Member):
     """Keeps its epoch after FENCED_MEMBER_EPOCH."""
 

@@ -6,18 +6,20 @@ from typing import Any
 
 Json = dict[str, Any]
 HELLO: Json = {"protocol_version": 0, "name": "two replicas", "version": "1", "protocols": ["replication"]}
-HELLO |= {"kinds": ["wire"], "features": ["cluster", "convergence", "high_watermarks"]}
+HELLO["kinds"] = ["wire"]
+HELLO |= {"features": ["cluster", "convergence", "restart", "power_loss", "network", "high_watermarks"]}
 
 
 class Replica:
     def __init__(self) -> None:
         self.log: list[tuple[int, int, str]] = []  # Each record is its offset, leader epoch and id.
         self.epoch, self.high_watermark, self.kept_below = -1, 0, 0
+        self.leader = ""
         self.positions: dict[str, int] = {}
         self.snapshots: list[Json] = []
 
     def apply(self, record: Json) -> None:
-        self.epoch = record["leader_epoch"]
+        self.leader, self.epoch = record["leader"], record["leader_epoch"]
         self.positions = {member: 0 for member in record["isr"] if member != record["leader"]}
 
     def append(self, ids: list[str]) -> None:
@@ -54,6 +56,32 @@ class Replica:
         self.log += leader.log[len(self.log) :]
         self.high_watermark = leader.high_watermark
 
+    def start(self, keep: int) -> None:
+        """Only the log and the high watermark are on the disk. A power loss keeps the records below `keep`."""
+        self.leader, self.epoch, self.positions = "", -1, {}
+        self.truncate(keep)
+
+    def message(self) -> Json:
+        """To reuse `fetch`, a message has a copy of its sender. Yours can be any JSON value, such as encoded bytes."""
+        return {"epoch": self.epoch, "log": self.log, "committed": self.high_watermark, "positions": self.positions}
+
+    def receive(self, name: str, sender: str, message: Json) -> Json | None:
+        """Handles a request or a response, which may be late or repeated. Returns the response to a request."""
+        if message["epoch"] != self.epoch:  # KIP-320
+            return None
+        peer = Replica()
+        peer.log, peer.high_watermark = list(map(tuple, message["log"])), message["committed"]
+        peer.positions = message["positions"]
+        if "request" not in message:
+            peer.fetch(sender, self)
+            return self.message() | {"request": message["log"]}
+        if self.log == list(map(tuple, message["request"])):  # Otherwise a later response has overtaken this one.
+            self.fetch(name, peer)
+        return None
+
+    def show(self, message: Json | None) -> Json:
+        return {"ok": {"answer": {"records": self.log, "high_watermark": self.high_watermark, "message": message}}}
+
 
 def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Json) -> Json:
     match operation:
@@ -83,8 +111,18 @@ def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Jso
                     break
             answer = {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
             return {"ok": {"answer": answer}}
+        case {"stop": _} | {"crash": _}:
+            pass
+        case {"start": start}:
+            replicas[name].start(start.get("keep", len(replicas[name].log)))
+        case {"send": peer}:
+            return replicas[name].show(replicas[name].message() if peer == replicas[name].leader else None)
+        case {"receive": {"from": sender, "message": message}}:
+            return replicas[name].show(replicas[name].receive(name, sender, message))
+        case {"inspect": _}:
+            return replicas[name].show(None)
         case _:
-            return {"skipped": "this driver has only four operations"}
+            return {"skipped": "this driver lacks the operation"}
     return {"ok": {}}
 
 

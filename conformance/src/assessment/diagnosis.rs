@@ -39,6 +39,9 @@ pub(crate) struct KipResult {
     /// True if the command runs only some of the judges that `test` runs.
     #[serde(skip)]
     lacks_judges: bool,
+    /// True if the run has not had the fault that the KIP is about.
+    #[serde(skip)]
+    pub(super) lacks_its_fault: bool,
     #[serde(skip)]
     weight: Weight,
 }
@@ -87,7 +90,17 @@ impl KipResult {
             Weight::Kept => KipStatus::Kept,
             Weight::Doubt | Weight::Nothing => KipStatus::NotTested,
         };
-        Self { name, result, reason, bugs, is_partial: false, untested: Vec::new(), lacks_judges: false, weight }
+        Self {
+            name,
+            result,
+            reason,
+            bugs,
+            is_partial: false,
+            untested: Vec::new(),
+            lacks_judges: false,
+            lacks_its_fault: false,
+            weight,
+        }
     }
 
     /// If the KIP is kept, `untested` qualifies that.
@@ -95,6 +108,17 @@ impl KipResult {
         if self.weight == Weight::Kept {
             self.untested = untested();
             self.is_partial |= !self.untested.is_empty();
+        }
+        self
+    }
+
+    /// A KIP is not kept unless the run had its fault. `missing` says why it had none.
+    pub(super) fn requiring_its_fault(mut self, missing: Option<String>) -> Self {
+        if matches!(self.weight, Weight::Kept | Weight::Nothing)
+            && let Some(reason) = missing
+        {
+            self.lacks_its_fault = true;
+            (self.result, self.weight, self.reason) = (KipStatus::NotTested, Weight::Nothing, reason);
         }
         self
     }

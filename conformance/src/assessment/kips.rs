@@ -6,7 +6,7 @@ use fencepost_bugs::Bug;
 use fencepost_fixtures::{Protocol, TraceId};
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
-use super::parts::untested;
+use super::parts::{missing_fault, untested};
 use super::promises::Judged;
 use super::some_ids;
 use crate::replay::attribution::Controls;
@@ -15,6 +15,7 @@ use crate::replay::cause::Promise;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
 use crate::replay::verdict::Verdict;
+use crate::targets::Feature;
 
 /// The KIPs that a report covers. A target that breaks the promise beside one breaks that KIP, whatever its bug is.
 const KIPS: [(&str, Option<Promise>); 5] = [
@@ -43,7 +44,7 @@ pub(crate) struct Criterion {
     pub(crate) kip: &'static str,
     /// The KIP is kept if all of these situations have occurred.
     pub(crate) kept_in: &'static [&'static str],
-    /// Those situations in words. It is empty if the histories can only break the KIP.
+    /// Those situations in words.
     pub(crate) cases: &'static str,
     /// The outcome of the KIP's bug, and that of its fix. The first breaks the KIP, unless the second occurs too.
     pub(crate) outcomes: Option<[&'static str; 2]>,
@@ -52,36 +53,34 @@ pub(crate) struct Criterion {
 }
 
 impl Criterion {
-    fn weigh(&self, judged: &Judged) -> Option<Evidence> {
+    fn weigh(&self, judged: &Judged) -> Evidence {
         let has = |situation: &str| judged.situations.get(situation).is_some_and(|count| *count > 0);
         let mut broken = judged.promises.iter().filter(|it| it.broken > 0).map(|it| it.promise.name);
-        Some(if let Some([bug, _]) = self.outcomes.filter(|[bug, fix]| has(bug) && !has(fix)) {
+        if let Some([bug, _]) = self.outcomes.filter(|[bug, fix]| has(bug) && !has(fix)) {
             (Weight::Broken, bug.to_owned())
         } else if let Some(promise) = broken.find(|name| self.hidden_by.contains(name)) {
             (Weight::Doubt, format!("repair {promise} first, because its breach can hide the result"))
         } else if judged.fault.is_some() {
             (Weight::Doubt, "the target failed in a history".to_owned())
-        } else if self.cases.is_empty() {
-            return None;
         } else if let Some(gap) = &judged.gap {
             (Weight::Nothing, gap.clone())
         } else if !self.kept_in.is_empty() && self.kept_in.iter().all(|situation| has(situation)) {
             (Weight::Kept, format!("the target was right in each case of {}", self.cases))
         } else {
             (Weight::Nothing, format!("no history had {}", self.cases))
-        })
+        }
     }
 }
 
 fn of_histories(name: &str, judged: &[Judged]) -> impl Iterator<Item = Evidence> {
-    judged.iter().flat_map(move |it| it.kips.iter().filter(move |own| own.kip == name).filter_map(|own| own.weigh(it)))
+    judged.iter().flat_map(move |it| it.kips.iter().filter(move |own| own.kip == name).map(|own| own.weigh(it)))
 }
 
 /// True if the log loses live records. A tombstone that goes early then says nothing about its delete horizon.
 fn loses_records(observed: &[Observed<'_>], judged: &[Judged]) -> bool {
     let mut promises = judged.iter().flat_map(|it| &it.promises);
     promises.any(|it| it.broken > 0 && it.promise.name == Promise::RecordKept.name())
-        || observed.iter().any(|trace| trace.replay.verdict.promise() == Some(Promise::RecordKept))
+        || observed.iter().any(|trace| trace.replay.verdict.promises().any(|it| it == Promise::RecordKept))
 }
 
 /// One present bug breaks the KIP, and it is kept only if all are absent.
@@ -127,7 +126,8 @@ impl Request<'_> {
             let bugs: Vec<_> =
                 own.iter().filter_map(|fix| known(fix).or_else(|| self.judge(fix, observed).ok())).collect();
             let mut evidence = Vec::from_iter(self.of_traces(name, &own, &bugs));
-            let breach = promise.filter(|_| observed.iter().any(|trace| trace.replay.verdict.promise() == promise));
+            let breach =
+                observed.iter().flat_map(|trace| trace.replay.verdict.promises()).find(|it| Some(*it) == promise);
             evidence.extend(breach.map(|promise| (Weight::Broken, promise.breach().to_owned())));
             evidence.extend(of_histories(name, judged));
             if loses_records(observed, judged) {
@@ -136,7 +136,11 @@ impl Request<'_> {
                 }
             }
             let result = (!evidence.is_empty()).then(|| KipResult::decide(name, evidence, bugs))?;
-            Some(result.without(|| untested(name, self.view, observed, judged)))
+            let untested = untested(name, self.view, observed, judged);
+            // A KIP that no test has touched has its own advice, unless the target's replicas could show it.
+            let applies = !result.is_untouched() || self.view.hello.features.contains(&Feature::Convergence);
+            let missing = missing_fault(&untested, self.view).filter(|_| applies);
+            Some(result.requiring_its_fault(missing).without(|| untested))
         };
         KIPS.into_iter().filter_map(judge).collect()
     }

@@ -18,7 +18,10 @@ pub(crate) mod promises;
 mod requirements;
 pub(crate) mod situations;
 
+use std::collections::BTreeSet;
+
 use fencepost_fixtures::TraceId;
+use fencepost_fixtures::program::counted;
 
 use self::diagnosis::Diagnosis;
 pub(crate) use self::requirements::{Requirements, Tested};
@@ -52,6 +55,8 @@ pub(crate) struct Assessment {
     pub(crate) diagnosis: Diagnosis,
     /// The variants that the target behaves like, per protocol. Empty if the target can be set to a variant.
     pub(crate) fingerprints: Vec<Fingerprint>,
+    /// The names of the operations that the target has skipped.
+    pub(crate) skipped: BTreeSet<String>,
     /// The comparison with the expectation list, if there is one.
     pub(crate) checked: Option<Checked>,
     /// Errors outside any trace: invalid input, a driver that did not start, a failed write.
@@ -95,6 +100,7 @@ impl Assessment {
             tested: None,
             diagnosis: Diagnosis::default(),
             fingerprints: Vec::new(),
+            skipped: BTreeSet::new(),
             checked: None,
             errors: Vec::new(),
             notes: Vec::new(),
@@ -144,6 +150,21 @@ impl Assessment {
             verdict if result.is_broken() || verdict.loss().is_some() => Word::Error,
             _ => Word::Skip,
         }
+    }
+
+    /// The number of steps that were not played, because an accepted failure had ended their trace or history.
+    pub(crate) fn unjudged_steps(&self) -> usize {
+        let listed = self.planned().filter(|result| self.is_listed(result)).filter_map(TraceResult::failure);
+        let promises = self.tested.iter().flat_map(|tested| &tested.judged).flat_map(|judged| &judged.promises);
+        let allowed = promises.filter(|result| result.is_allowed).map(|result| result.unjudged);
+        listed.map(|failure| failure.unjudged).chain(allowed).sum()
+    }
+
+    /// [`Self::unjudged_steps`] as something that the run has not covered.
+    pub(crate) fn describe_unjudged_steps(&self) -> Option<String> {
+        let count = self.unjudged_steps();
+        let steps = counted(count, "step", "steps");
+        (count > 0).then(|| format!("{steps} after known failures, which left the target's state unknown."))
     }
 
     /// The results with a wrong response or state that the user has not accepted.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use fencepost_bugs::Bug;
-use fencepost_fixtures::{Document, TraceId};
+use fencepost_fixtures::{Document, Protocol, TraceId};
 
 use super::Assessment;
 use super::diagnosis::{BugResult, Diagnosis, KipStatus};
@@ -137,6 +137,7 @@ impl Assessment {
                 self.notes.extend(fingerprint.likeness(&observed, request.view));
             }
         }
+        self.doubt_named_kips();
         let named = self.requirements.arguments.keys().map(|argument| (argument.as_str(), bugs_of(argument)));
         let named = named.map(|(argument, own)| (argument, own.iter().map(|fix| fix.name).collect()));
         let undecided = named.chain(open.into_iter().map(|name| (name, vec![name])));
@@ -147,6 +148,27 @@ impl Assessment {
             && self.requirements.undecided.is_empty()
         {
             self.notes.push("A name tests only for its own bugs. To find other mistakes, run without it.".to_owned());
+        }
+    }
+
+    /// If the user has named a KIP whose fault the run did not have, the passed tests do not answer that question.
+    fn doubt_named_kips(&mut self) {
+        let Diagnosis { kips, bugs } = &mut self.diagnosis;
+        let is_named = |name: &str| self.requirements.arguments.keys().any(|it| it.eq_ignore_ascii_case(name));
+        for kip in kips.iter().filter(|kip| kip.lacks_its_fault && is_named(kip.name)) {
+            let own = Bug::among(fixes(), kip.name);
+            let is_doubted = |bug: &&mut BugResult| {
+                bug.result != Presence::Present
+                    && own.iter().any(|fix| fix.name == bug.name && protocol_of(fix) == Protocol::Replication)
+            };
+            for bug in bugs.iter_mut().filter(is_doubted) {
+                *bug = BugResult {
+                    name: bug.name,
+                    result: Presence::Undecided,
+                    reason: kip.reason.clone(),
+                    traces: Vec::new(),
+                };
+            }
         }
     }
 

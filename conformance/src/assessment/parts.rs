@@ -9,11 +9,12 @@ use fencepost_fixtures::{Document, compaction, fencing, replication};
 
 use super::promises::Judged;
 use super::situations::{
-    AFTER_FAIL_OVER, COMMITTED, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH,
+    AFTER_FAIL_OVER, COMMITTED, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED, RESTARTED, STALE_MESSAGES,
+    TOMBSTONE_LIFETIME, UNCOMMITTED_KEPT, UNKNOWN_EPOCH,
 };
 use crate::replay::bugs::{fixes, ids_of};
 use crate::replay::observed::{Observed, View};
-use crate::targets::Kind;
+use crate::targets::{Feature, Kind};
 
 struct Part {
     /// It completes "the run did not test ...".
@@ -36,12 +37,24 @@ const UNCLEAN: Part = Part {
         it.configure.unclean_election && has_follower(trace)
     },
 };
-const KIP_101: &[Part] = &[truncation(&[UNCOMMITTED_KEPT]), UNCLEAN];
+const RESTART: Part = Part {
+    name: "a replica's restart",
+    situations: &[RESTARTED],
+    is_in: |trace, _, _| {
+        let Document::Replication(Trace { body: Body::Behaviour(it), .. }) = trace else { return false };
+        it.steps.iter().any(|step| matches!(step.operation, replication::Operation::Start(_))) && has_follower(trace)
+    },
+};
+const KIP_101: &[Part] = &[truncation(&[UNCOMMITTED_KEPT]), UNCLEAN, RESTART];
 const KIP_279: &[Part] = &[truncation(&[UNKNOWN_EPOCH]), UNCLEAN];
 
 pub(super) const FENCED_FOLLOWER: &str = "the fencing of a follower";
 const KIP_320: &[Part] = &[
-    Part { name: FENCED_FOLLOWER, situations: &[], is_in: |trace, is_own, _| is_own && has_follower(trace) },
+    Part {
+        name: FENCED_FOLLOWER,
+        situations: &STALE_MESSAGES,
+        is_in: |trace, is_own, _| is_own && has_follower(trace),
+    },
     Part {
         name: "a consumer's detection of a truncation",
         situations: &[],
@@ -56,7 +69,7 @@ const KIP_320: &[Part] = &[
 const KIP_534: &[Part] = &[
     Part {
         name: "a tombstone's retention in a running log",
-        situations: &[],
+        situations: &TOMBSTONE_LIFETIME,
         is_in: |trace, is_own, _| is_own && !of_log(trace).is_empty(),
     },
     Part {
@@ -125,6 +138,22 @@ pub(super) fn untested(kip: &str, view: View<'_>, observed: &[Observed<'_>], jud
         names.push("the requests that the target skipped");
     }
     names
+}
+
+/// Says why the KIP cannot count as kept, if the `untested` parts include the fault that it is about.
+pub(super) fn missing_fault(untested: &[&str], view: View<'_>) -> Option<String> {
+    let has = |feature| view.hello.features.contains(&feature);
+    let (fault, feature) = if untested.contains(&RESTART.name) {
+        ("no replica restarted", Feature::Restart)
+    } else if untested.contains(&FENCED_FOLLOWER) && has(Feature::Convergence) {
+        // A target without replicas can still keep the consumer's half of KIP-320.
+        ("no replica received a message from an earlier leader epoch", Feature::Network)
+    } else {
+        return None;
+    };
+    let advice =
+        if has(feature) { "`test` plays".to_owned() } else { format!("with the feature `{feature}`, `test` plays") };
+    Some(format!("{fault} in this run; {advice} that fault"))
 }
 
 /// True if both a leader and its follower take part.

@@ -65,6 +65,9 @@ pub(crate) struct PromiseResult {
     pub(crate) breach: Option<Breach>,
     #[serde(skip)]
     pub(crate) harms: Harms,
+    /// The steps that were not played, because a breach of this promise had ended their history.
+    #[serde(skip)]
+    pub(crate) unjudged: usize,
     /// The Kafka bug of each breach, if it has one.
     #[serde(skip)]
     pub(crate) bugs: BTreeSet<Option<&'static str>>,
@@ -108,8 +111,9 @@ pub(crate) struct Judged {
     /// The crash or the hang that ended the run, and the file with its history.
     #[serde(skip)]
     pub(crate) fault: Option<(Fault, Option<String>)>,
-    /// How often each situation that a KIP is about has occurred.
-    #[serde(skip)]
+    /// The histories that were played whatever the seeds are, in words.
+    pub(crate) scope: Option<String>,
+    /// How often each situation has occurred.
     pub(crate) situations: BTreeMap<&'static str, u64>,
     #[serde(skip)]
     pub(crate) kips: &'static [Criterion],
@@ -122,7 +126,16 @@ pub(crate) fn histories(count: u64) -> String {
 impl PromiseResult {
     pub(crate) fn new(promise: Promise, allowed: &[String]) -> Self {
         let is_allowed = allowed.iter().any(|name| name == promise.name);
-        Self { promise, tested: 0, broken: 0, is_allowed, breach: None, harms: Harms::default(), bugs: BTreeSet::new() }
+        Self {
+            promise,
+            tested: 0,
+            broken: 0,
+            is_allowed,
+            breach: None,
+            harms: Harms::default(),
+            unjudged: 0,
+            bugs: BTreeSet::new(),
+        }
     }
 
     /// The breach, unless `--allow` accepts it.
@@ -151,8 +164,9 @@ impl PromiseResult {
             (Some(breach), _) => {
                 let saved = breach.saved.as_ref().map(|path| format!("saved as {path}"));
                 let notes = breach.requests.iter().cloned().chain(saved).collect();
-                Failure::of_check([self.promise.name, "kept", "broken"], &breach.message, self.harms.clone(), notes)
-                    .into()
+                let words = [self.promise.name, "kept", "broken"];
+                let failure = Failure::of_check(words, &breach.message, self.harms.clone(), notes);
+                Failure { unjudged: self.unjudged, ..failure }.into()
             }
             (None, Some(gap)) => Verdict::Inconclusive(gap.into()),
             (None, None) if self.broken == 0 && self.tested > 0 => Verdict::Passed,
@@ -176,6 +190,7 @@ impl Judged {
             excused: BTreeMap::new(),
             gap: None,
             fault: None,
+            scope: None,
             situations: BTreeMap::new(),
             kips,
         }
@@ -245,7 +260,13 @@ impl Judged {
         }
         if self.id.is_some() {
             let rank = |it: &TraceResult| (!it.is_broken(), it.failure().is_none(), !it.verdict().was_compared());
-            results = Vec::from_iter(results.into_iter().min_by_key(rank));
+            // The one result has the harms of every promise, so that an entry for one hides no other.
+            let mut harms = Harms::default();
+            results.iter().filter_map(TraceResult::failure).for_each(|failure| harms.extend(&failure.harms));
+            let worst = results.into_iter().min_by_key(rank);
+            let with_all_harms =
+                |it: TraceResult| TraceResult { replay: it.replay.explained(|it| it.harms = harms), ..it };
+            results = Vec::from_iter(worst.map(with_all_harms));
         }
         results
     }
@@ -284,6 +305,14 @@ impl Judged {
             let prefix = if bug.starts_with("KIP-") { "the bug of " } else { "" };
             format!("Found {prefix}{bug} in {}. {excuse}", histories(*count))
         });
-        skipped.chain(dropped).chain(excused)
+        let scope =
+            self.scope.iter().map(|scope| format!("Before its random histories of faults, the run played {scope}."));
+        scope.chain(skipped).chain(dropped).chain(excused)
+    }
+
+    /// One line for each situation that the histories had, apart from those that are a promise's own count.
+    pub(crate) fn describe_situations(&self) -> impl Iterator<Item = String> {
+        let sentences = self.situations.iter().filter(|(name, _)| name.contains(' '));
+        sentences.map(|(name, count)| format!("{count:>8}  {name}"))
     }
 }

@@ -1,5 +1,7 @@
 //! The situations that histories count, and on which the parts of a KIP depend.
 
+use crate::replay::cause::Promise;
+
 pub(crate) const OLDER_OWNER_ACCEPTED: &str = "an owner's commit was accepted after its member epoch had risen";
 // The commits that KIP-1251 is about, in the situations that have code of their own in a coordinator.
 pub(crate) const IN_TRANSACTION: [&str; 2] = [
@@ -17,3 +19,19 @@ pub(crate) const COMMITTED: &str = "follows-unclean-leader";
 pub(crate) const UNCOMMITTED_KEPT: &str = "an uncommitted record that the follower must keep";
 /// The situation of KIP-279: the leader's end offset for the follower's last epoch is above the common prefix.
 pub(crate) const UNKNOWN_EPOCH: &str = "a follower whose last epoch the leader lacks";
+
+/// The situations of KIP-534: a read of a tombstone within its retention, and a read after it.
+pub(crate) const TOMBSTONE_LIFETIME: [&str; 2] = [Promise::RetentionHonoured.name(), Promise::TombstoneRemoved.name()];
+
+// The faults of a replica's histories.
+pub(crate) const RESTARTED: &str = "a restart of a replica with a record that it must keep";
+pub(crate) const POWER_LOSS: &str = "a restart without the unflushed records";
+pub(crate) const DELAYED: &str = "a message that arrives late";
+pub(crate) const REPEATED: &str = "a message that is repeated";
+pub(crate) const STALE_AT_LEADER: &str = "a message from an earlier leader epoch at a leader";
+pub(crate) const STALE_AT_FOLLOWER: &str = "a message from an earlier leader epoch at a follower";
+pub(crate) const STALE_MESSAGES: [&str; 2] = [STALE_AT_LEADER, STALE_AT_FOLLOWER];
+pub(crate) const ISR_SHRUNK: &str = "a follower that leaves the ISR";
+pub(crate) const ISR_EXPANDED: &str = "a follower that joins the ISR";
+/// The outcome of the bug that KIP-101 fixed.
+pub(crate) const LOST_IN_RESTART: &str = "a restart removes a record that the replica must keep";

@@ -89,7 +89,7 @@ impl Client {
         let topic = MetadataRequestTopic::default().with_name(Some(text(name)));
         let request = MetadataRequest::default().with_topics(Some(vec![topic])).with_allow_auto_topic_creation(true);
         self.retry_for(AUTO_CREATION_TIMEOUT, || {
-            let topics = self.send(self.bootstrap(), &request, 1..=13)?.topics;
+            let topics = self.at_any_broker(|broker| self.send(broker, &request, 1..=13))?.topics;
             check(topics.first().ok_or(Error::Pending("the topic exists"))?.error_code)
         })
     }

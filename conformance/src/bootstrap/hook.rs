@@ -1,5 +1,6 @@
 //! Runs the user's command for an administrative step: `--move-leader` or `--compact`.
 
+use std::io::{self, Write as _};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock};
@@ -10,6 +11,7 @@ use kafka_protocol::messages::BrokerId;
 use super::client::error::{Error, Result};
 use super::partition::Partition;
 use crate::replay::runner::lock;
+use crate::report::printable_lines;
 use crate::targets::driver::process::{CANCEL_INTERVAL, Process};
 
 pub(super) struct Hook {
@@ -53,9 +55,12 @@ impl Hook {
                     return Ok(());
                 }
                 Some(status) => {
-                    let output = process.kill();
-                    let last_line = output.lines().last().unwrap_or("no error output");
-                    return Err(self.problem(&format!("failed ({status}): {last_line}")));
+                    // The shell may quote the command line, so its output goes into no report.
+                    if self.first_problem.get().is_none() {
+                        let output = printable_lines(&process.kill());
+                        let _ = writeln!(io::stderr(), "The standard error of {} ends with:\n{output}", self.flag);
+                    }
+                    return Err(self.problem(&format!("failed ({status})")));
                 }
                 None => client.wait(CANCEL_INTERVAL)?,
             }

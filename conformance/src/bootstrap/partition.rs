@@ -49,6 +49,14 @@ pub(super) struct Partition {
     pub(super) replicas: Vec<BrokerId>,
 }
 
+/// One response to a fetch.
+pub(super) struct Page {
+    /// The fetch offset.
+    pub(super) from: i64,
+    pub(super) response: PartitionData,
+    pub(super) consumed: Handed,
+}
+
 /// The fields that a consumer sets in every read request.
 #[derive(Clone, Copy)]
 pub(super) struct Reader {
@@ -68,13 +76,13 @@ impl Reader {
 impl Partition {
     /// A partition of a topic that does not exist.
     pub(super) fn absent(client: &Client, topic: String) -> Self {
-        let (client, broker) = (client.clone(), client.bootstrap().to_owned());
+        let (client, broker) = (client.clone(), client.bootstrap());
         Self { client, topic, topic_id: Uuid::nil(), count_in_topic: 1, broker, leader_epoch: -1, replicas: Vec::new() }
     }
 
     /// Finds the leader. Fails with a retriable error until the leader serves the partition.
     pub(super) fn locate(client: &Client, topic: &str) -> Result<Self> {
-        let cluster = client.metadata(client.bootstrap(), Some(topic))?;
+        let cluster = client.topic_metadata(topic)?;
         let found = single(cluster.topics.clone())?;
         check(found.error_code)?;
         let count_in_topic = found.partitions.len().try_into().map_err(Error::malformed)?;
@@ -147,7 +155,7 @@ impl Partition {
 
     /// Writes one plain batch to any partition of the topic.
     pub(super) fn produce_to_sibling(&self, index: i32, records: Vec<Record>) -> Result<()> {
-        let cluster = self.client.metadata(self.client.bootstrap(), Some(&self.topic))?;
+        let cluster = self.client.topic_metadata(&self.topic)?;
         let state = cluster.topics.iter().flat_map(|topic| &topic.partitions).find(|it| it.partition_index == index);
         let broker = address_of(&cluster, state.ok_or(Error::Pending("the topic has the partition"))?.leader_id)?;
         let sibling = Self { broker, ..self.clone() };
@@ -193,20 +201,20 @@ impl Partition {
         }
     }
 
-    /// Joins the responses of as many fetches as it takes to reach the end. A broker may return one batch at a time.
-    pub(super) fn fetch_to_end(&self, offset: i64, reader: Reader) -> Result<PartitionData> {
-        let (mut position, mut batches, mut aborted) = (offset, Vec::new(), Vec::new());
+    /// Fetches until the end, an error, or a response that does not advance. There is at least one page.
+    ///
+    /// A broker may return one batch at a time, and may cut a response inside a batch. So each is decoded by itself.
+    pub(super) fn fetch_to_end(&self, offset: i64, reader: Reader) -> Result<Vec<Page>> {
+        let mut pages = Vec::new();
+        let mut position = offset;
         loop {
             let response = self.fetch(position, reader)?;
-            let next = consume(&response, position, reader)?.position.0;
-            batches.extend_from_slice(response.records.as_deref().unwrap_or_default());
-            for transaction in response.aborted_transactions.iter().flatten() {
-                if !aborted.contains(transaction) {
-                    aborted.push(transaction.clone());
-                }
-            }
-            if response.error_code != 0 || next == position || next >= reader.end(&response) {
-                return Ok(response.with_records(Some(batches.into())).with_aborted_transactions(Some(aborted)));
+            let consumed = consume(&response, position, reader)?;
+            let next = consumed.position.0;
+            let is_last = response.error_code != 0 || next == position || next >= reader.end(&response);
+            pages.push(Page { from: position, response, consumed });
+            if is_last {
+                return Ok(pages);
             }
             position = next;
         }

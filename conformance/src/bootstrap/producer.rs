@@ -87,7 +87,7 @@ impl Producer {
     fn send<R: Request<Response: Response>>(&self, request: &R, versions: RangeInclusive<i16>) -> Result<R::Response> {
         let broker = match &self.transactional_id {
             Some(id) => self.client.coordinator(Coordinator::Transaction, id)?,
-            None => self.client.bootstrap().to_owned(),
+            None => self.client.bootstrap(),
         };
         self.client.send(&broker, request, versions)
     }

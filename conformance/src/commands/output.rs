@@ -8,12 +8,27 @@ use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use crate::exit::Exit;
 use crate::report::printable_lines;
+use crate::targets::Fault;
 
 /// Prints a usage, file or driver error, and returns the exit code for it.
 pub(super) fn fail(message: impl std::fmt::Display) -> Exit {
     // `eprintln!` would panic on a closed pipe and change the exit code.
     let _ = writeln!(io::stderr(), "error: {}", printable_lines(&message.to_string()));
     Exit::Broken
+}
+
+/// Passes on the end of a failed program's standard error.
+pub(super) fn print_standard_error(text: &str) {
+    if !text.is_empty() {
+        let indented = printable_lines(text).replace('\n', "\n  ");
+        let _ = writeln!(io::stderr(), "The target's standard error ends with:\n  {indented}");
+    }
+}
+
+/// Passes on the standard error of a fault that ends the run, and returns the message for the reports.
+pub(super) fn report_fault(fault: Fault) -> String {
+    print_standard_error(&fault.standard_error);
+    fault.message
 }
 
 /// Prints a usage, file or driver error, and enters it in the ledger.

@@ -1,5 +1,6 @@
 //! The flags and steps that all commands with a verdict per trace share: the expectation list, reports and exit code.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 
@@ -9,10 +10,10 @@ use fencepost_run::{
     Outputs, earlier_reports, interruption_flag, lock_folder_of, with_checksum, write_interim_report, write_report,
 };
 
-use super::output::{cannot_write, color, fail, print, refuse_text};
-use crate::assessment::{Assessment, some_ids};
+use super::output::{cannot_write, color, fail, print, print_standard_error, refuse_text};
+use crate::assessment::{Assessment, TargetKind, some_ids};
 use crate::exit::Exit;
-use crate::replay::expectations::Expectations;
+use crate::replay::expectations::{Expectations, TargetRecord};
 use crate::report::terminal::Style;
 use crate::report::{json, junit, markdown, terminal};
 
@@ -153,6 +154,14 @@ fn read_list(path: &Path, may_be_new: bool) -> Result<Expectations, String> {
     Expectations::read(path).map_err(|error| error.to_string())
 }
 
+/// Only a driver declares anything itself.
+fn record_of_target(assessment: &Assessment) -> TargetRecord {
+    match assessment.target {
+        TargetKind::Driver => TargetRecord::new(&assessment.run.hello, assessment.skipped.clone()),
+        TargetKind::Broker | TargetKind::Client => TargetRecord::default(),
+    }
+}
+
 /// Returns the updated list, and adds a note for everything that the update removed.
 fn update_list(path: &Path, assessment: &Assessment, notes: &mut Vec<String>) -> Result<Expectations, String> {
     let _lock = lock_folder_of(path);
@@ -160,11 +169,12 @@ fn update_list(path: &Path, assessment: &Assessment, notes: &mut Vec<String>) ->
     let old = read_list(path, true).map_err(|error| format!("the list was not updated: {error}"))?;
     let (planned, all): (Vec<_>, Vec<_>) = (assessment.planned().collect(), assessment.run.results.iter().collect());
     let updated = old.with_entries_for(&planned, assessment.is_filtered).with_pins_for(&all);
+    let updated = updated.with_target(record_of_target(assessment), !assessment.is_filtered);
     updated.write().map_err(|error| format!("cannot write {error}"))?;
     for entry in old.entries_removed_by(&updated) {
         let link = entry.link.as_ref().map_or_default(|link| format!(" ({link})"));
         notes.push(format!(
-            "Removed from the list, because it no longer fails: {}. Its reason was: {}{link}",
+            "Removed from the list, because it no longer fails in that way: {}. Its reason was: {}{link}",
             entry.trace, entry.reason
         ));
     }
@@ -195,7 +205,9 @@ fn run_with_list(
             Err(error) => assessment.errors.push(error),
         }
     }
-    let checked = list.check(&assessment.planned().collect::<Vec<_>>(), assessment.is_filtered);
+    let mut checked = list.check(&assessment.planned().collect::<Vec<_>>(), assessment.is_filtered);
+    let is_whole = !assessment.is_filtered && !assessment.is_incomplete();
+    checked.stale.extend(list.check_target(&record_of_target(&assessment), is_whole));
     assessment.notes.extend(notes.into_iter().chain(checked.new_harms.clone()));
     Ok(Assessment { checked: Some(checked), ..assessment })
 }
@@ -211,6 +223,9 @@ fn render(format: Format, assessment: &Assessment, verbose: bool) -> String {
 
 fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut assessment: Assessment) -> Conclusion {
     let render = |format, assessment: &Assessment| render(format, assessment, arguments.verbose);
+    let breakdowns = assessment.run.results.iter().filter_map(|result| result.verdict().breakdown());
+    let texts: BTreeSet<_> = breakdowns.map(|breakdown| breakdown.fault.standard_error.as_str()).collect();
+    texts.into_iter().for_each(print_standard_error);
     let known_errors = assessment.errors.len();
     let mut written = Vec::new();
     for &(path, format) in files {

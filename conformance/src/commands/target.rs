@@ -1,12 +1,19 @@
 //! The flags that choose a target.
 
+use std::fs::File;
+use std::io::{self, Read as _};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use clap::Args;
+use fencepost_run::Outputs;
 
+use super::output::{cannot_write, report_fault};
+use crate::assessment::Assessment;
 use crate::protocols::reference::ReferenceLauncher;
 use crate::targets::driver::DriverCommand;
+use crate::targets::driver::journal::{HELLO, Journal};
 use crate::targets::implementation::Launcher;
 
 /// The value of `--target` that selects the built-in reference implementation.
@@ -23,6 +30,9 @@ pub(super) struct TargetArgs {
     /// Time limit for a driver to start and respond to `hello`, or for a broker to start or finish one set-up step
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, help_heading = "Target")]
     pub(super) start_timeout: std::time::Duration,
+    /// Save the lines that the driver gets, to pipe them into it under a debugger
+    #[arg(long, value_name = "FILE", help_heading = "Target")]
+    pub(super) transcript: Option<PathBuf>,
 }
 
 impl TargetArgs {
@@ -53,13 +63,35 @@ pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {
 /// Returns the launcher for `--target`.
 pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> Result<Box<dyn Launcher>, String> {
     if arguments.is_reference() {
-        return Ok(Box::new(ReferenceLauncher));
+        return match arguments.transcript {
+            Some(_) => Err("--transcript saves the lines that a driver gets, so it needs --target COMMAND".to_owned()),
+            None => Ok(Box::new(ReferenceLauncher)),
+        };
     }
-    let command = DriverCommand::parse(
-        &arguments.target,
-        arguments.start_timeout,
-        arguments.step_timeout,
-        Arc::clone(cancelled),
-    )?;
-    Ok(Box::new(command))
+    let journal = match &arguments.transcript {
+        Some(path) => start_transcript(path).map_err(|error| cannot_write(path, &error))?,
+        None => Journal::default(),
+    };
+    let TargetArgs { target, start_timeout, step_timeout, .. } = arguments;
+    Ok(Box::new(DriverCommand::parse(target, *start_timeout, *step_timeout, Arc::clone(cancelled), journal)?))
+}
+
+/// Replaces only an earlier transcript.
+fn start_transcript(path: &Path) -> io::Result<Journal> {
+    Outputs::default().claim_update(path)?;
+    if path.is_file() {
+        let mut start = Vec::new();
+        File::open(path)?.take(HELLO.len() as u64).read_to_end(&mut start)?;
+        if !start.is_empty() && start != HELLO.as_bytes() {
+            return Err(io::Error::other("the file exists and is no transcript; delete it or choose another"));
+        }
+    }
+    Journal::with_transcript(File::create(path)?)
+}
+
+/// Enters what the run has learned about its target outside any test.
+pub(super) fn enter_account(assessment: &mut Assessment, launcher: &dyn Launcher) {
+    let account = launcher.account();
+    assessment.errors.extend(account.fault.map(report_fault));
+    assessment.skipped = account.skipped;
 }

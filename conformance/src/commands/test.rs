@@ -28,11 +28,11 @@ use self::work::{Route, Work};
 use super::bootstrap::BootstrapArgs;
 use super::histories::check_allowed;
 use super::judge::{Judge, Twins};
-use super::output::cannot_write;
+use super::output::{cannot_write, report_fault};
 use super::replay::protocol;
 use super::reporting::{ReportArgs, run_and_report};
 use super::spinner::Spinner;
-use super::target::{TargetArgs, launcher};
+use super::target::{TargetArgs, enter_account, launcher};
 use crate::assessment::kips::Request;
 use crate::assessment::promises::Judged;
 use crate::assessment::{Assessment, Requirements, Tested};
@@ -116,6 +116,7 @@ impl TestArgs {
 
 pub(super) fn test(arguments: &TestArgs) -> Conclusion {
     let inputs = arguments.saved.iter().map(PathBuf::as_path).chain(arguments.broker.command_config());
+    let inputs = inputs.chain(arguments.target.transcript.as_deref());
     run_and_report(&arguments.report, arguments.broker.name_or(&arguments.target), inputs, || run(arguments))
 }
 
@@ -139,11 +140,12 @@ fn run(arguments: &TestArgs) -> Result<Assessment, Vec<String>> {
     match assessment {
         Ok(mut assessment) => {
             assessment.errors.extend(errors);
+            enter_account(&mut assessment, &*driver);
             assessment.notes.extend(leftovers);
             assessment.run.elapsed = start.elapsed();
             Ok(assessment)
         }
-        Err(fault) => Err([fault.with_standard_error()].into_iter().chain(leftovers).collect()),
+        Err(fault) => Err([report_fault(fault)].into_iter().chain(leftovers).collect()),
     }
 }
 

@@ -71,6 +71,11 @@ pub(crate) trait Replayable: Vocabulary {
         behaviour.configure.clone()
     }
 
+    /// True if no wrong response to this operation makes a later step of the trace impossible.
+    fn only_reads(_operation: &Self::Operation) -> bool {
+        false
+    }
+
     /// Removes from the reply to step `number` what a target may add to it. `setup` has its replies to the setup.
     fn tolerate(
         _id: &TraceId,

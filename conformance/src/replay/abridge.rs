@@ -10,6 +10,7 @@ const CONTEXT: usize = 30;
 impl Failure {
     pub(crate) fn abridged(&self) -> Self {
         let mut failure = self.clone();
+        failure.further = self.further.iter().map(Self::abridged).collect();
         // The state of a function trace is its input.
         if failure.steps > 0 {
             failure.state_before.clear();
@@ -22,7 +23,7 @@ impl Failure {
             [difference.expected, difference.got] = differing_parts(&difference.expected, &difference.got);
         }
         let earlier = failure.before.iter_mut().flat_map(|step| [&mut step.doing, &mut step.answered]);
-        for text in earlier.chain([&mut failure.doing]) {
+        for text in earlier.chain(&mut failure.setup).chain([&mut failure.doing]) {
             *text = without_middle(&text.chars().collect::<Vec<_>>());
         }
         failure

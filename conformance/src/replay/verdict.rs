@@ -7,7 +7,7 @@ use std::ops::AddAssign;
 use serde::Serialize;
 
 use super::cause::{Cause, Mismatch, Promise, Severity};
-use super::harms::Harms;
+use super::harms::{Digest, Harms};
 use super::reason::Reason;
 use crate::protocols::panics::Panic;
 use crate::protocols::replayable::Difference;
@@ -87,9 +87,14 @@ impl Verdict {
         Some(&self.failure()?.cause)
     }
 
-    /// The promise that a log with its own cleaner has broken.
+    /// The first promise that a log with its own cleaner has broken.
     pub(crate) fn promise(&self) -> Option<Promise> {
         self.cause()?.promise()
+    }
+
+    /// All promises that such a log has broken in the play.
+    pub(crate) fn promises(&self) -> impl Iterator<Item = Promise> {
+        self.failure().into_iter().flat_map(Failure::each_harm).filter_map(|failure| failure.cause.promise())
     }
 
     pub(crate) fn reason(&self) -> Option<&Reason> {
@@ -130,7 +135,13 @@ pub struct Failure {
     pub(crate) cause: Cause,
     /// How a promise or a check was broken. An expectation list accepts only the harms that it records.
     pub(crate) harms: Harms,
-    /// The operations that have built the `logs`.
+    /// The digest of the play's later wrong responses that have the same harm.
+    pub(crate) repeats: Digest,
+    /// The first failure with each other harm that the play went on to find.
+    pub(crate) further: Vec<Self>,
+    /// The number of steps that were not played, because a failure had left the target's state unknown.
+    pub(crate) unjudged: usize,
+    /// The operations of the setup.
     pub(crate) setup: Vec<String>,
     /// A replica's logs before and after the step, as the lines of a table.
     pub(crate) logs: Vec<String>,
@@ -156,6 +167,9 @@ impl Failure {
             state_at: None,
             cause,
             harms: Harms::default(),
+            repeats: Digest::NONE,
+            further: Vec::new(),
+            unjudged: 0,
             setup: Vec::new(),
             logs: Vec::new(),
             rule: None,
@@ -170,6 +184,53 @@ impl Failure {
         let ([part, expected, got], cause) = (words.map(str::to_owned), Mismatch::Check(harm.to_owned()).into());
         let differences = vec![Difference { part, expected, got }];
         Self { harms, notes, ..Self::new(Place::START, 0, harm.to_owned(), differences, cause) }
+    }
+
+    /// This failure, and the first with each further harm.
+    pub(crate) fn each_harm(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(&self.further)
+    }
+
+    /// The kind of this failure in words. Expectation lists store it.
+    pub(crate) fn harm(&self) -> String {
+        match (self.cause.headline(), self.cause.operation) {
+            (Some(harm), _) => harm.to_owned(),
+            (None, Some(operation)) => format!("the result of {operation} is wrong"),
+            (None, None) => "the setup or the state is wrong".to_owned(),
+        }
+    }
+
+    /// Adds a later wrong response of the same play.
+    pub(crate) fn add(&mut self, later: Self) {
+        let harm = later.harm();
+        let alike =
+            if self.harm() == harm { Some(&mut *self) } else { self.further.iter_mut().find(|it| it.harm() == harm) };
+        match alike {
+            Some(first) => first.repeats = first.repeats.with(&format!("{}: {}", later.at, later.message())),
+            None => self.further.push(later),
+        }
+    }
+
+    /// The digest of all wrong responses with this failure's harm.
+    pub(crate) fn digest(&self) -> Digest {
+        self.repeats.with(&self.message())
+    }
+
+    /// What a list must record besides [`Self::at`] and [`Self::message`]. A trace's harms are named by their first step.
+    pub(crate) fn recorded_harms(&self) -> Harms {
+        let mut harms = self.harms.clone();
+        for failure in self.each_harm().skip(usize::from(self.repeats == Digest::NONE)) {
+            harms.add(&failure.harm(), None, &failure.at.step.to_string(), Some(failure.digest()));
+        }
+        harms
+    }
+
+    /// The failure of a play that had only the selected harms.
+    pub(crate) fn only(&self, is_selected: impl Fn(&Self) -> bool) -> Option<Self> {
+        let mut selected =
+            self.each_harm().filter(|it| is_selected(it)).map(|it| Self { further: Vec::new(), ..it.clone() });
+        let first = selected.next()?;
+        Some(Self { further: selected.collect(), unjudged: self.unjudged, ..first })
     }
 
     /// The differences on one line, as in `answer: expected error STALE_MEMBER_EPOCH, got committed t-1`. Expectation
@@ -312,6 +373,20 @@ impl Replay {
         self
     }
 
+    /// This play without the harms that are excused. If no other is left, it proves nothing for the `reason`.
+    pub(crate) fn excusing(
+        self,
+        is_excused: impl Fn(&Failure) -> bool,
+        reason: impl FnOnce(&Failure) -> String,
+    ) -> Self {
+        let Some(failure) = self.failure() else { return self };
+        if let Some(rest) = failure.only(|it| !is_excused(it)) {
+            return Self { verdict: rest.into(), ..self };
+        }
+        let reason = Reason::Excused(reason(failure));
+        self.void(reason)
+    }
+
     pub(crate) fn failure(&self) -> Option<&Failure> {
         self.verdict.failure()
     }
@@ -336,6 +411,9 @@ impl Replay {
         let is_mild = failure.cause.severity() == Severity::OtherError;
         let mild = is_mild.then(|| "the commit is rejected, as it must be; only the error code differs".to_owned());
         let recorded = |it: &Expected| format!("the expected responses are those of {}, not the file's", it.label);
-        mild.into_iter().chain(self.expected.as_ref().map(recorded)).chain(failure.notes.clone()).collect()
+        mild.into_iter()
+            .chain(self.expected.as_ref().map(recorded))
+            .chain(failure.each_harm().flat_map(|it| it.notes.clone()))
+            .collect()
     }
 }

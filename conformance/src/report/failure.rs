@@ -3,28 +3,51 @@
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::printable;
 
-use crate::replay::verdict::Failure;
-
-/// The number of steps that are shown before the wrong step.
-pub(crate) const STEPS_BEFORE: usize = 4;
-/// The number of setup operations that are shown before a replica's logs.
-const SETUP_SHOWN: usize = 12;
+use crate::replay::verdict::{Failure, PastStep};
 
 /// A failure below its heading, for the tests of a Rust target and of the workspace.
 #[must_use]
 pub fn failure(id: &TraceId, failure: &Failure) -> String {
-    let lines = lines(failure, STEPS_BEFORE).into_iter().map(|line| format!("  {}\n", printable(&line)));
+    let lines = lines(failure).into_iter().map(|line| format!("  {}\n", printable(&line)));
     format!("FAIL {id}: {}\n{}", printable(&failure.headline()), lines.collect::<String>())
 }
 
-/// The last `shown` steps before the wrong one, and then that step with its expected and its actual results.
-pub(crate) fn lines(failure: &Failure, shown: usize) -> Vec<String> {
+/// Every step up to the first wrong one, and then one wrong step for each harm, with its expected and its actual results.
+pub(crate) fn lines(failure: &Failure) -> Vec<String> {
     let mut lines = Vec::new();
-    let omitted = failure.setup.len().saturating_sub(shown.max(SETUP_SHOWN));
-    lines.extend((omitted > 0).then(|| "setup  ...".to_owned()));
-    lines.extend(failure.setup[omitted..].iter().map(|operation| format!("setup  {operation}")));
-    let before = &failure.before[failure.before.len().saturating_sub(shown)..];
-    lines.extend(before.iter().map(|step| format!("{:>5}  {} -> {}", step.step, step.doing, step.answered)));
+    for alike in failure.setup.chunk_by(PartialEq::eq) {
+        let times = if alike.len() > 1 { format!(" ({} times)", alike.len()) } else { String::new() };
+        lines.push(format!("setup  {}{times}", alike[0]));
+    }
+    let mut shown = 0;
+    for (index, wrong) in failure.each_harm().enumerate() {
+        if index > 0 {
+            lines.push(format!("The play went on, and found another harm: {}", wrong.harm()));
+        }
+        // Each harm has all steps before it.
+        lines.extend(steps(wrong.before.get(shown..).unwrap_or_default()));
+        shown = shown.max(wrong.before.len());
+        lines.extend(wrong_step(wrong));
+    }
+    lines
+}
+
+/// One line per step. A step that repeats, such as a cleaning, gets one line for all its repetitions.
+fn steps(steps: &[PastStep]) -> impl Iterator<Item = String> {
+    steps.chunk_by(|one, next| one.doing == next.doing && one.answered == next.answered).map(|alike| {
+        let PastStep { step, doing, answered } = &alike[0];
+        let number = if *step == 0 { "setup".to_owned() } else { step.to_string() };
+        match alike {
+            [_, .., last] => {
+                format!("{number:>5}  {doing} -> {answered} ({} times, up to step {})", alike.len(), last.step)
+            }
+            _ => format!("{number:>5}  {doing} -> {answered}"),
+        }
+    })
+}
+
+fn wrong_step(failure: &Failure) -> Vec<String> {
+    let mut lines = Vec::new();
     let state = match failure.state_at {
         None => "given".to_owned(),
         Some(0) => "state at the start".to_owned(),

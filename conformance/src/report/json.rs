@@ -56,6 +56,8 @@ pub(crate) fn render(assessment: &Assessment) -> String {
         "protocols": protocols,
         "compared": run.sum(|it| it.compared),
         "not_compared": run.sum(|it| it.not_compared),
+        "unjudged_steps": assessment.unjudged_steps(),
+        "skipped_operations": assessment.skipped,
         "seconds": run.elapsed.as_secs_f64(),
         "interrupted": run.interrupted,
         "fingerprints": assessment.fingerprints,
@@ -99,6 +101,7 @@ fn trace(assessment: &Assessment, result: &TraceResult) -> Value {
             "differences": failure.differences,
             "before": failure.before,
             "state_before": failure.state_before,
+            "further": Vec::from_iter(failure.further.iter().map(|it| json!({ "at": it.at, "message": it.message() }))),
         }),
         Verdict::Inconclusive(reason) => {
             let kind = if result.verdict().loss().is_some() { "lost" } else { "declined" };
@@ -108,7 +111,6 @@ fn trace(assessment: &Assessment, result: &TraceResult) -> Value {
             "at": breakdown.at,
             "fault": breakdown.fault.kind,
             "message": breakdown.fault.message,
-            "standard_error": breakdown.fault.standard_error,
         }),
         _ => Value::Null,
     };

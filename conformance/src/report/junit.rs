@@ -18,6 +18,7 @@ pub(crate) fn render(assessment: &Assessment) -> String {
         notes.extend(tested.judged.iter().flat_map(|judged| judged.table(&tested.excuse)));
         notes.extend(tested.left_out.iter().map(|sentence| format!("Not tested: {sentence}")));
     }
+    notes.extend(assessment.describe_unjudged_steps().map(|steps| format!("Not judged: {steps}")));
     notes.extend(assessment.diagnosis.lines());
     for protocol in Protocol::ALL {
         let results = assessment.reported().filter(|result| result.protocol == protocol);
@@ -47,13 +48,13 @@ fn case(assessment: &Assessment, result: &TraceResult) -> Case {
         Verdict::Failed(failure) => {
             let is_check = matches!(result.source, Source::Smoke | Source::Promise { .. });
             let message = if is_check { failure.headline() } else { format!("{}: {}", failure.at, failure.message()) };
-            let mut lines = if is_check { Vec::new() } else { super::failure::lines(failure, usize::MAX) };
+            let mut lines = if is_check { Vec::new() } else { super::failure::lines(failure) };
             lines.extend(assessment.remarks(result));
             lines.extend(assessment.repetition(result));
             let lines: Vec<_> = lines.iter().map(|line| printable(line)).collect();
             failed(Status::Failed, &message, &lines.join("\n"))
         }
-        Verdict::Broken(breakdown) => failed(Status::Error, &breakdown.fault.message, &breakdown.fault.standard_error),
+        Verdict::Broken(breakdown) => failed(Status::Error, &breakdown.fault.message, ""),
         Verdict::Inconclusive(reason) if result.verdict().loss().is_some() => {
             failed(Status::Error, &reason.to_string(), "")
         }

@@ -53,6 +53,7 @@ fn write(out: &mut String, assessment: &Assessment) -> fmt::Result {
     let outcomes = assessment.run.results.iter().filter_map(TraceResult::outcome_line);
     let notes = outcomes.chain(assessment.notes.clone()).chain(assessment.advice());
     bullets(out, "", notes)?;
+    bullets(out, "Not judged:\n\n", assessment.describe_unjudged_steps())?;
     let groups = assessment.inconclusive(|_| true).into_iter().map(|(reason, ids)| {
         format!("| {} | {} | {} |", ids.len(), cell(&reason), cell(&some_ids(ids.iter().copied(), 2)))
     });
@@ -65,7 +66,7 @@ fn write_failures(out: &mut String, assessment: &Assessment) -> fmt::Result {
         let result = group[0];
         let breakdown = result.verdict().breakdown()?;
         let place = breakdown.at.map_or_default(|at| at.to_string());
-        let message = cell(&breakdown.fault.with_standard_error());
+        let message = cell(&breakdown.fault.message);
         Some(format!("| `{}` | broken | {place} | {message} | {} | {} | |", result.id, listed(result), group.len()))
     });
     let failed = assessment.causes().into_iter().map(|Cause { shortest, failure, traces, rule, .. }| {

@@ -52,15 +52,15 @@ fn an_allowed_promise_passes_and_still_breaks_its_kip() {
 }
 
 #[test]
-fn an_untested_promise_does_not_pass() {
-    for (operation, promise) in [("commit", "owner-accepted"), ("heartbeat", "converges")] {
+fn skipping_a_required_operation_is_a_drivers_error() {
+    for operation in ["commit", "heartbeat"] {
         let target =
             skipping_target("kafka-4.4", &json!({ "kinds": ["wire"], "features": ["targets"] }), move |_, it| {
                 it.get(operation).is_some()
             });
         let sandbox = Sandbox::new();
         let report = sandbox.run(&format!("{TEST} {target} --count 3"), 2);
-        assert_contains(&report, &format!("{promise} was not tested"));
+        assert_contains(&report, &format!("the driver skipped `{operation}`, which is required"));
         assert_contains(&report, "KIP-1251 is not tested");
         sandbox.write("saved.yaml", ZOMBIE_COMMIT);
         sandbox.run(&format!("{SAVED} {target} saved.yaml"), 2);

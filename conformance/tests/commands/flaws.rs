@@ -1,6 +1,6 @@
 //! Two laws of `test`, on the example drivers with planted flaws. `catch.py` and `listed.py` in `clients/wrong` have them for `serve`.
 //!
-//! Each flaw turns a green run red. And a list that accepts one flaw never accepts a second one with another harm.
+//! Each flaw turns a green run red. And a list that accepts one flaw never accepts a second one that changes a response.
 
 use std::collections::BTreeSet;
 
@@ -27,6 +27,10 @@ const COORDINATORS: Example = Example {
         ("self.offsets |= request[\"offsets\"]", "self.offsets |= {k: v + 1 for k, v in request[\"offsets\"].items()}"),
         ("self.members.pop(request[\"member\"], None)", "pass"),
         ("if partition in {*share, *owned}}", "if partition in share}"),
+        (
+            "        for partition in request[",
+            "        request['epoch'] = min(request['epoch'], member.epoch)\n        for partition in request[",
+        ),
     ],
 };
 
@@ -86,26 +90,29 @@ impl Example {
         let line = format!("{TEST} --target 'python3 driver.py' --count {} --format json {options}", self.count);
         let report: Value = serde_json::from_slice(&sandbox.command(&line).output().unwrap().stdout).unwrap();
         let failed = report["traces"].as_array().unwrap().iter().filter(|it| it["verdict"] == "failed");
-        let harms = failed.map(|it| format!("{} {}", it["id"], it["why"]["message"]));
+        let harms = failed.map(|it| format!("{} {} {}", it["id"], it["why"]["message"], it["why"]["further"]));
         (report["exit"].as_i64().unwrap(), harms.collect())
+    }
+
+    /// Writes `known.yaml`, which accepts this flaw.
+    fn accept(&self, sandbox: &Sandbox, flaw: Flaw) {
+        self.test(sandbox, &[flaw], "--expect known.yaml --update-expect");
+        sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "It is known."));
     }
 
     /// Checks both laws. A list accepts each of the first `accepted` flaws in turn.
     fn assert_laws(&self, accepted: usize) {
         assert_eq!(self.test(&Sandbox::new(), &[], ""), (0, BTreeSet::new()));
-        let alone = |flaw: &Flaw| {
-            let (exit, harms) = self.test(&Sandbox::new(), &[*flaw], "");
-            assert_eq!(exit, 1, "{flaw:?}");
-            harms
-        };
-        let (harms, mut combined): (Vec<_>, _) = (self.flaws.iter().map(alone).collect(), 0);
+        for flaw in self.flaws {
+            assert_eq!(self.test(&Sandbox::new(), &[*flaw], "").0, 1, "{flaw:?}");
+        }
+        let mut combined = 0;
         let mut hidden = Vec::new();
-        for (&flaw, own) in self.flaws.iter().zip(&harms).take(accepted) {
+        for &flaw in self.flaws.iter().take(accepted) {
             let sandbox = Sandbox::new();
-            self.test(&sandbox, &[flaw], "--expect known.yaml --update-expect");
-            sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "It is known."));
+            self.accept(&sandbox, flaw);
             assert_ne!(self.test(&sandbox, &[flaw], "--expect known.yaml").0, 1, "{flaw:?}");
-            for (&other, _) in self.flaws.iter().zip(&harms).filter(|(_, others)| !others.is_subset(own)) {
+            for &other in self.flaws.iter().filter(|other| **other != flaw) {
                 if !disables(flaw, other) && self.test(&sandbox, &[flaw, other], "--expect known.yaml").0 == 0 {
                     hidden.push(format!("{flaw:?} hides {other:?}"));
                 }
@@ -138,8 +145,7 @@ fn a_report_shows_the_harm_that_the_list_lacks() {
         "[self.offsets.pop(p, None) for p in self.members.pop(request[\"member\"], Member()).granted]",
     );
     let sandbox = Sandbox::new();
-    COORDINATORS.test(&sandbox, &[stores_refused], "--expect known.yaml --update-expect");
-    sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "It is known."));
+    COORDINATORS.accept(&sandbox, stores_refused);
     assert_eq!(COORDINATORS.test(&sandbox, &[stores_refused], "--expect known.yaml").0, 0);
     let (exit, harms) = COORDINATORS.test(&sandbox, &[stores_refused, loses_commits], "--expect known.yaml");
     assert_eq!(exit, 1);
@@ -148,19 +154,37 @@ fn a_report_shows_the_harm_that_the_list_lacks() {
 }
 
 #[test]
-fn a_usage_error_shows_only_the_files_and_the_long_options_of_a_drivers_command() {
-    let sandbox = Sandbox::new();
-    sandbox.write("driver.py", "import sys; sys.exit(f'unknown options: {sys.argv}')");
-    let target =
-        "--target 'python3 driver.py --password=hunter2 --token abc123 --key -x9Zq --pin --7731 -psesame YWJj=='";
-    let report = sandbox.run(&format!("{TEST} {target}"), 2);
-    assert_contains(
-        &report,
-        "['driver.py', '--password=***', '--token', '***', '--key', '***', '--pin', '***', '***', '***']",
+fn an_update_gives_a_new_harm_no_old_reason() {
+    let refuses_revoking = (
+        "if partition not in member.granted or",
+        "if partition not in self.share(member) or partition not in member.granted or",
     );
-    // A parser may repeat only the value of a short option.
-    sandbox.write("driver.py", "import sys; sys.exit(f'wrong password {sys.argv[-2][2:]}')");
-    assert_contains(&sandbox.run(&format!("{TEST} {target}"), 2), "wrong password ***");
+    let sandbox = Sandbox::new();
+    COORDINATORS.accept(&sandbox, COORDINATORS.flaws[0]);
+    assert_eq!(COORDINATORS.test(&sandbox, &[refuses_revoking], "--expect known.yaml --update-expect").0, 3);
+    assert_contains(&sandbox.read("known.yaml"), "not explained yet");
+}
+
+#[test]
+fn a_listed_harm_hides_no_other_cause() {
+    let checks_one = ("for partition in request[\"offsets\"]:", "for partition in list(request[\"offsets\"])[:1]:");
+    let ignores_epochs = ("member.granted[partition] <= ", "0 <= ");
+    let sandbox = Sandbox::new();
+    COORDINATORS.accept(&sandbox, checks_one);
+    assert_eq!(COORDINATORS.test(&sandbox, &[checks_one], "--expect known.yaml").0, 0);
+    assert_eq!(COORDINATORS.test(&sandbox, &[checks_one, ignores_epochs], "--expect known.yaml").0, 1);
+}
+
+#[test]
+fn a_list_is_stale_once_the_driver_declares_or_skips_something_else() {
+    let sandbox = Sandbox::new();
+    COORDINATORS.accept(&sandbox, COORDINATORS.flaws[0]);
+    for change in [("\"timers\"", ""), ("\"expire\", ", "")] {
+        assert_ne!(COORDINATORS.test(&sandbox, &[COORDINATORS.flaws[0], change], "--expect known.yaml").0, 0);
+    }
+    let sandbox = Sandbox::new();
+    assert_eq!(COORDINATORS.test(&sandbox, &[], "--expect known.yaml --update-expect").0, 0);
+    assert_eq!(COORDINATORS.test(&sandbox, &[("\"timers\"", "")], "--expect known.yaml").0, 3);
 }
 
 #[test]

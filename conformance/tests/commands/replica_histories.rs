@@ -9,7 +9,8 @@ const TRUNCATION: &str = "self.truncate(min(end, self.end_of(epoch)[1]))";
 
 #[track_caller]
 fn example_with(changes: &[(&str, &str)]) -> Sandbox {
-    let mut driver = EXAMPLE.to_owned();
+    // `faults.rs` tests the histories with a network.
+    let mut driver = EXAMPLE.replace("\"network\", ", "");
     for (code, replacement) in changes {
         assert_contains(&driver, code);
         driver = driver.replace(code, replacement);
@@ -86,7 +87,7 @@ fn a_driver_with_two_replicas_is_judged_on_those_if_the_user_allows_it() {
 #[test]
 fn a_driver_that_skips_every_follow_does_not_pass() {
     let report = example_with(&[("{\"follow\": record}", "{\"none\": record}")]).run(&format!("{TEST} --count 3"), 2);
-    assert_contains(&report, "The target skipped `follow`");
+    assert_contains(&report, "the driver skipped `follow`, which is required");
 }
 
 #[test]

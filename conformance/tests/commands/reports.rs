@@ -8,7 +8,7 @@ const REPORTS: &str = "--junit r.xml --markdown r.md --json r.json";
 fn a_nonzero_exit_is_a_failure_in_every_format() {
     let both = format!("{PASSING} {BUG} --hold-against right");
     for (mode, arguments, exit, cause) in [
-        ("die no-fencing", both.as_str(), 2, "out of memory"),
+        ("die no-fencing", both.as_str(), 2, "the driver exited"),
         ("skip newer-epoch", &both, 2, "Nothing was compared"),
         ("fence", &format!("{BUG} --hold-against right"), 2, "Nothing was compared"),
         ("fence", &format!("{PASSING} --expect list.yaml"), 3, "newer-epoch passes"),

@@ -70,12 +70,12 @@ fn an_entry_accepts_only_its_own_harms_in_its_own_histories() {
     let (sandbox, flags) = (with_mistake(COORDINATOR, STRICT), "--count 1 --expect known.yaml");
     let entry = "- {trace: fencing/promise/owner-accepted, step: '0', message: 'owner-accepted: expected kept, got broken', reason: r}";
     sandbox.write("known.yaml", entry);
-    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 3), "records no `harms`");
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 3), "does not record all wrong responses");
     sandbox.run(&format!("{TEST} {WRONG} {flags} --update-expect"), 0);
     assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags} --seed 1"), 1), "(KIP-1251)\" in history 1");
     // This one also refuses the current epoch.
     sandbox.write("wrong.py", &COORDINATOR.replace(STRICT.0, "< member.epoch:"));
-    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 1), "is refused\" in history 0");
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 1), "is refused\" in history empty-group, 0");
 }
 
 #[test]

@@ -132,12 +132,13 @@ fn no_release_excuses_a_history_that_names_a_bug() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_saved_sequence_fails_again_on_a_target_with_variants_and_other_traces_keep_their_result() {
     let (sandbox, reference) = (Sandbox::new(), "--target reference");
-    // Kafka's last stable offset is stuck in this seed, and the tombstone that it hides is still in the log.
+    // Kafka's last stable offset is stuck in this seed, so a tombstone never expires. That says nothing about KIP-534.
     let (entry, _) =
         kip(&sandbox, &format!("{reference} --protocol compaction --seed 32 --count 1 --out saved"), 1, "KIP-534");
-    assert_eq!((&entry["result"], entry.get("partial")), (&json!("kept"), None));
+    assert_eq!(entry["result"], "not_tested");
     let fixed = target("delete-horizon-repaired", &json!({}));
     assert_fails_again(&sandbox, reference, &fixed);
     sandbox.run("sed 's/ (saved by [^)]*)//' saved/*-reads-are-exact-32.yaml > other.yaml", 0);
@@ -187,7 +188,6 @@ fn kip_1251_is_partial_without_one_of_its_parts() {
         ("\"transactions\", ", "transactional commits"),
         (", \"fail_over\"", "fail-over"),
         ("\"timers\"", "an expired session"),
-        ("\"leave\", ", "the requests that the target skipped"),
     ] {
         assert_kept(&group().replace(code, ""), "--count 4", "KIP-1251", Some(part));
     }

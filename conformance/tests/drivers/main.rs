@@ -116,7 +116,7 @@ fn fails_only_its_own_trace(mode: &str, kind: FaultKind, says: &str) -> Result<(
     check(has("message", r#"its last command was {"cmd":"step","trace":"fencing/bad""#), why)?;
     // An extra response is detected at the following step.
     check(why["at"] == json!(Place::step(if mode == "twice" { 4 } else { 3 })), why)?;
-    check(has("standard_error", "this is the end"), why)
+    check(!why.to_string().contains("this is the end"), why)
 }
 
 fn passes(mode: &str) -> Result<(), Failed> {

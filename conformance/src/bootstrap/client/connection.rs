@@ -150,6 +150,9 @@ impl Connection {
             message = format!("{message}. To try an older version, add --max-version {api}={}", version - 1);
         } else if self.correlation_id <= HANDSHAKE_REQUESTS && is_first_contact(key) {
             message += ". Check that this is a Kafka listener, and that --command-config has its TLS and SASL settings";
+            if key == ApiKey::ApiVersions as i16 && version > 0 && kind == FaultKind::Died {
+                message += ". If the broker closes the connection for this version, add --max-version ApiVersions=0";
+            }
         }
         Fault::new(kind, message).into()
     }

@@ -9,7 +9,7 @@ mod sasl;
 mod tls;
 mod versions;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::io::{self, Write};
 use std::ops::RangeInclusive;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -52,7 +52,8 @@ pub(super) enum Coordinator {
 /// A client for one Kafka cluster. Clones share their connections.
 #[derive(Clone)]
 pub(crate) struct Client {
-    bootstrap: Address,
+    /// The given and the advertised addresses. A request for any broker goes to the first, and one that fails goes last.
+    known: Arc<Mutex<VecDeque<Address>>>,
     security: Arc<Security>,
     caps: Arc<[VersionCap]>,
     request_timeout: Duration,
@@ -83,8 +84,8 @@ impl Client {
         cancelled: Arc<AtomicBool>,
     ) -> std::result::Result<Self, String> {
         let security = Arc::new(security);
-        let mut client = Self {
-            bootstrap: Address::new(),
+        let client = Self {
+            known: Arc::default(),
             security,
             caps: caps.into(),
             request_timeout,
@@ -113,12 +114,16 @@ impl Client {
         }
     }
 
-    fn reach(&mut self, addresses: &[Address]) -> std::result::Result<(), Unreachable> {
+    fn reach(&self, addresses: &[Address]) -> std::result::Result<(), Unreachable> {
         let (mut messages, mut may_be_starting) = (Vec::new(), false);
         for address in addresses {
-            self.bootstrap.clone_from(address);
             match self.first_contact(address) {
-                Ok(cluster) => return self.check_listeners(&cluster),
+                Ok(cluster) => {
+                    self.check_listeners(address, &cluster)?;
+                    self.learn([address].into_iter().chain(addresses).cloned());
+                    self.learn(advertised(&cluster));
+                    return Ok(());
+                }
                 Err(failure) => {
                     messages.push(failure.message);
                     may_be_starting |= failure.may_be_starting;
@@ -138,9 +143,9 @@ impl Client {
         })
     }
 
-    fn check_listeners(&self, cluster: &MetadataResponse) -> std::result::Result<(), Unreachable> {
+    fn check_listeners(&self, first: &str, cluster: &MetadataResponse) -> std::result::Result<(), Unreachable> {
         if cluster.brokers.is_empty() {
-            return Err(Unreachable { message: format!("{} lists no brokers", self.bootstrap), may_be_starting: true });
+            return Err(Unreachable { message: format!("{first} lists no brokers"), may_be_starting: true });
         }
         for broker in &cluster.brokers {
             let advertised = address(&broker.host, broker.port);
@@ -198,8 +203,31 @@ impl Client {
         self.request_timeout
     }
 
-    pub(super) fn bootstrap(&self) -> &str {
-        &self.bootstrap
+    /// The address that gets the requests for any broker.
+    pub(super) fn bootstrap(&self) -> Address {
+        lock(&self.known).front().expect("a connected client knows a broker").clone()
+    }
+
+    fn learn(&self, addresses: impl Iterator<Item = Address>) {
+        let mut known = lock(&self.known);
+        for address in addresses {
+            if !known.contains(&address) {
+                known.push_back(address);
+            }
+        }
+    }
+
+    /// Tries each known address in turn, as Kafka's clients do. The request must be harmless if it arrives twice.
+    pub(super) fn at_any_broker<T>(&self, call: impl Fn(&str) -> Result<T>) -> Result<T> {
+        let mut addresses = lock(&self.known).clone();
+        let mut result = call(&addresses.pop_front().expect("a connected client knows a broker"));
+        for address in addresses {
+            if !result.as_ref().is_err_and(Error::is_unreachable) {
+                break;
+            }
+            result = call(&address);
+        }
+        result
     }
 
     /// Sends `request` once, in the highest of `versions` that the broker supports.
@@ -214,7 +242,9 @@ impl Client {
 
     /// The highest of `versions` that the cluster supports. Fails if there is none.
     pub(super) fn require<R: Request>(&self, versions: RangeInclusive<i16>) -> Result<i16> {
-        self.with_connection(&self.bootstrap, |connection| connection.versions.choose(R::KEY, versions))
+        self.at_any_broker(|broker| {
+            self.with_connection(broker, |connection| connection.versions.choose(R::KEY, versions.clone()))
+        })
     }
 
     pub(super) fn supports<R: Request>(&self, versions: RangeInclusive<i16>) -> Result<bool> {
@@ -223,8 +253,8 @@ impl Client {
 
     /// True if producers may use the request versions of KIP-890. A broker offers them even if the feature is off.
     pub(super) fn has_transaction_protocol_2(&self) -> Result<bool> {
-        self.with_connection(&self.bootstrap, |connection| {
-            Ok(connection.versions.feature_level("transaction.version") >= 2)
+        self.at_any_broker(|broker| {
+            self.with_connection(broker, |connection| Ok(connection.versions.feature_level("transaction.version") >= 2))
         })
     }
 
@@ -248,6 +278,9 @@ impl Client {
                 // The broker has probably closed the other connections too.
                 lock(&self.idle).remove(broker);
             }
+            if error.is_unreachable() {
+                lock(&self.known).make_contiguous().sort_by_key(|address| address == broker);
+            }
             // An interruption shortens the wait for a response, which is no fault of the broker.
             self.check_cancelled()?;
         }
@@ -255,24 +288,31 @@ impl Client {
     }
 
     fn open(&self, broker: &str) -> Result<Connection> {
-        let open = |version| {
-            let mut connection =
-                Connection::open(broker, self.security.tls.as_ref(), self.request_timeout, &self.cancelled)?;
-            connection.negotiate(version, &self.caps).map(|()| connection)
-        };
         let newest = VersionCap::highest(&self.caps, ApiVersionsRequest::KEY).clamp(0, API_VERSIONS_WITH_FEATURES);
-        let mut connection = match open(newest) {
-            Err(Error::Fault(fault)) if matches!(fault.kind, FaultKind::NotStarted | FaultKind::TimedOut) => {
-                return Err(fault.into());
-            }
-            // An older broker responds with an error in the layout of version 0, or closes the connection.
-            Err(_) if newest > 0 => open(0)?,
+        let mut connection = match self.negotiate(broker, newest) {
+            // Version 0 reports no features, so a failed connection must not lead to it.
+            Err(error) if error.is_unreachable() => return Err(error),
+            // An older broker responds in the layout of version 0.
+            Err(_) if newest > 0 => self.negotiate(broker, 0)?,
             result => result?,
         };
         if let Some(sasl) = &self.security.sasl {
             sasl.authenticate(&mut connection)?;
         }
         Ok(connection)
+    }
+
+    /// A load balancer or a starting container may close a connection, so that is tried again in the same version.
+    fn negotiate(&self, broker: &str, version: i16) -> Result<Connection> {
+        let mut reconnects = 0..RECONNECTS;
+        loop {
+            let mut connection =
+                Connection::open(broker, self.security.tls.as_ref(), self.request_timeout, &self.cancelled)?;
+            match connection.negotiate(version, &self.caps) {
+                Err(error) if error.is_disconnect() && reconnects.next().is_some() => self.wait(FIRST_BACKOFF)?,
+                result => return result.map(|()| connection),
+            }
+        }
     }
 
     /// Repeats `attempt` while it fails with a retriable error. If the error persists, the trace is lost.
@@ -345,18 +385,24 @@ impl Client {
     }
 
     pub(super) fn cluster(&self) -> Result<MetadataResponse> {
-        self.metadata(&self.bootstrap, None)
+        let cluster = self.at_any_broker(|broker| self.metadata(broker, None))?;
+        self.learn(advertised(&cluster));
+        Ok(cluster)
+    }
+
+    pub(super) fn topic_metadata(&self, topic: &str) -> Result<MetadataResponse> {
+        self.at_any_broker(|broker| self.metadata(broker, Some(topic)))
     }
 
     pub(super) fn controller(&self) -> Result<Address> {
         let cluster = self.cluster()?;
-        Ok(address_of(&cluster, cluster.controller_id).unwrap_or_else(|_| self.bootstrap.clone()))
+        Ok(address_of(&cluster, cluster.controller_id).unwrap_or_else(|_| self.bootstrap()))
     }
 
     pub(super) fn coordinator(&self, kind: Coordinator, key: &str) -> Result<Address> {
         let request = FindCoordinatorRequest::default().with_key(text(key)).with_key_type(kind as i8);
         // Version 0 finds only group coordinators.
-        let response = self.send(&self.bootstrap, &request, i16::from(kind as i8)..=3)?;
+        let response = self.at_any_broker(|broker| self.send(broker, &request, i16::from(kind as i8)..=3))?;
         check(response.error_code)?;
         Ok(address(&response.host, response.port))
     }
@@ -365,6 +411,10 @@ impl Client {
 pub(super) fn address_of(cluster: &MetadataResponse, id: BrokerId) -> Result<Address> {
     let broker = cluster.brokers.iter().find(|broker| broker.node_id == id);
     broker.map(|broker| address(&broker.host, broker.port)).ok_or(Error::Pending("the partition's broker is online"))
+}
+
+fn advertised(cluster: &MetadataResponse) -> impl Iterator<Item = Address> {
+    cluster.brokers.iter().map(|broker| address(&broker.host, broker.port))
 }
 
 fn address(host: &str, port: i32) -> Address {

@@ -10,7 +10,7 @@ use fencepost_reference::storage::record::Record;
 use kafka_protocol::messages::{ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest};
 
 use crate::bootstrap::admin::Replicas;
-use crate::bootstrap::client::error::{Error, Result, check, optional, single};
+use crate::bootstrap::client::error::{Error, Result, check, is_supported, optional, single};
 use crate::bootstrap::client::{Coordinator, address_of, text};
 use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::producer::Producer;
@@ -190,7 +190,7 @@ impl Pool {
         let described = members.map(single).transpose()?;
 
         let with_range = join.with_member_id(text("range-probe")).with_server_assignor(Some(text("range")));
-        let has_range = optional(send(&with_range))?.is_some();
+        let has_range = is_supported(send(&with_range))?;
         resources.members.extend(has_range.then(|| (group.clone(), with_range.member_id.to_string(), None)));
 
         // A new cluster loads its transaction coordinator on first use. Sessions must not expire meanwhile.

@@ -33,14 +33,14 @@ pub(super) fn fetch(
         // Earlier versions have no leader epoch.
         partition.client.require::<FetchRequest>(9..=13)?;
     }
-    let response = partition.fetch_to_end(
+    let pages = partition.fetch_to_end(
         request.offset,
         Reader { current_leader_epoch: epochs.to_broker(request.current_leader_epoch), read_committed },
     )?;
     let producer =
         |id| resources.producers.iter().find(|(_, producer)| producer.id == id).map(|(name, _)| name.clone());
     let mut records = Vec::new();
-    for batch in BatchReader::new(response.records.as_deref().unwrap_or_default()) {
+    for batch in pages.iter().flat_map(|page| BatchReader::new(page.response.records.as_deref().unwrap_or_default())) {
         let LogBatch::V2(batch) = batch.map_err(Error::malformed)? else {
             return Err(Error::malformed("a batch in an old message format"));
         };
@@ -59,7 +59,14 @@ pub(super) fn fetch(
         }
     }
     records.retain(|record| record.offset >= request.offset);
-    let aborted = response.aborted_transactions.iter().flatten().map(|aborted| {
+    let mut aborted = Vec::new();
+    for transaction in pages.iter().flat_map(|page| page.response.aborted_transactions.iter().flatten()) {
+        if !aborted.contains(&transaction) {
+            aborted.push(transaction);
+        }
+    }
+    let response = &pages.last().expect("a fetch has a page").response;
+    let aborted = aborted.into_iter().map(|aborted| {
         let name = producer(*aborted.producer_id).ok_or_else(|| Error::malformed("an unknown producer id"))?;
         Ok(Aborted(name, aborted.first_offset))
     });

@@ -75,9 +75,14 @@ impl Work {
     ) -> Vec<TraceId> {
         let (fixes, before) = (bugs_of(name), self.traces.len());
         let routes: Vec<_> = fixes.iter().filter_map(|fix| Route::of(fix, plan, judge.view(&plan.hello))).collect();
-        let needs_all = fixes.is_empty() || routes.len() < fixes.len();
+        // One KIP can have bugs in two protocols, and a driver may have only one.
+        let can_have = |fix: &&&Bug| judge.cluster.is_some() || plan.hello.protocols.contains(&protocol_of(fix));
+        let needs_all = routes.is_empty() || routes.len() < fixes.iter().filter(can_have).count();
         for route in routes {
             self.follow(route);
+        }
+        for fix in fixes.iter().filter(|fix| !can_have(fix) && !needs_all) {
+            self.bugs.entry(fix.name).or_insert(true);
         }
         if needs_all {
             let implied = || Standard::of(name, &Vec::from_iter(traces), &Choice::new(None, &[]), false);

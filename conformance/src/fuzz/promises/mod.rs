@@ -10,6 +10,7 @@
 //! | the format of a saved history | `file` |
 
 pub(crate) mod coordinator;
+mod faults;
 pub(crate) mod file;
 pub(crate) mod replicas;
 mod run;
@@ -27,12 +28,13 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use self::coordinator::Coordinator;
+use self::faults::Faults;
 use self::file::Saved;
 use self::replicas::Replicas;
 use super::Workload;
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
-use crate::replay::harms::Harms;
+use crate::replay::harms::{Digest, Harms};
 use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
 
@@ -40,12 +42,17 @@ use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
 const STALL_FACTOR: u32 = 3;
 const SHORTEST_PATIENCE: Duration = Duration::from_millis(100);
 
+/// The harm of a request in which the target's code has thrown.
+const INTERNAL_ERROR: &str = "a request fails with an internal error";
+
 /// Generates and judges the histories of one protocol.
 pub(crate) trait Judge {
     /// One entry of a saved history: a map with one key.
     type Step: Clone + Serialize + DeserializeOwned;
 
     const WORKLOAD: Workload;
+    /// It completes "the promises of ...".
+    const SUBJECT: &'static str;
     /// What a driver must declare.
     const FEATURES: &'static [Feature];
     /// The default of `--count`.
@@ -55,6 +62,10 @@ pub(crate) trait Judge {
     /// The bugs that the histories can find, and rule out.
     const BUG_TESTS: &'static [BugTest];
 
+    /// The histories that precede the random ones. A run with a lower `--count` than the default is only a sample.
+    fn planned(_hello: &Hello, _is_sample: bool) -> Planned<Self::Step> {
+        Planned { histories: Vec::new(), scope: None }
+    }
     /// The histories of one seed. Users store seeds, so a history never changes, and new inputs go into a further one.
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Self::Step>>;
     /// Resets the target, and plays one history.
@@ -67,10 +78,19 @@ pub(crate) trait Judge {
     fn abridge(promise: &str, example: &mut Example<Self::Step>, stage: &mut Stage<'_>) -> Result<(), Fault>;
 }
 
+/// The histories that a run plays whatever its seeds are.
+pub(crate) struct Planned<S> {
+    /// Expectation lists store their names.
+    histories: Vec<(String, Vec<S>)>,
+    /// What they cover, for the report.
+    scope: Option<String>,
+}
+
 /// A [`Judge`], without the type of its steps.
 #[derive(Clone, Copy)]
 pub(crate) struct Mode {
     pub(crate) workload: Workload,
+    pub(crate) subject: &'static str,
     pub(crate) features: &'static [Feature],
     pub(crate) count: u64,
     pub(crate) promises: &'static [Promise],
@@ -78,18 +98,19 @@ pub(crate) struct Mode {
     pub(crate) bugs: fn(&Design) -> BTreeSet<&'static str>,
     /// Parses the text of a saved history, and returns its length.
     parse: fn(&str) -> Result<usize, YamlError>,
-    pub(crate) random: fn(&mut Stage<'_>, &mut dyn Iterator<Item = u64>, &mut Output<'_>) -> Judged,
+    pub(crate) random: fn(&mut Stage<'_>, &mut dyn Iterator<Item = u64>, bool, &mut Output<'_>) -> Judged,
     pub(crate) repeat: fn(&mut Stage<'_>, &Saved) -> Judged,
 }
 
 impl Mode {
-    pub(crate) fn all() -> [Self; 2] {
-        [Self::of::<Coordinator>(), Self::of::<Replicas>()]
+    pub(crate) fn all() -> [Self; 3] {
+        [Self::of::<Coordinator>(), Self::of::<Replicas>(), Self::of::<Faults>()]
     }
 
     pub(crate) fn of<J: Judge>() -> Self {
         Self {
             workload: J::WORKLOAD,
+            subject: J::SUBJECT,
             features: J::FEATURES,
             count: J::COUNT,
             promises: J::PROMISES,
@@ -174,8 +195,12 @@ pub(crate) struct Observed {
     tested: BTreeMap<&'static str, u64>,
     /// The first breach of each promise, or the first that is no known bug.
     breaches: BTreeMap<&'static str, Breach>,
-    /// Every breach that is not excused, as its promise, its harm and its Kafka bug.
-    harms: BTreeSet<(&'static str, &'static str, Option<&'static str>)>,
+    /// The digest of all breaches that are not excused, by their promise, their harm and their Kafka bug.
+    harms: BTreeMap<(&'static str, &'static str, Option<&'static str>), Digest>,
+    /// The promise of the latest breach.
+    last_broken: Option<&'static str>,
+    /// The steps that a breach has left unplayed.
+    unjudged: usize,
     /// The excused bugs that occurred, each with the promise that it breaks.
     excused: BTreeMap<&'static str, &'static str>,
     /// What the target skipped, with its reason.
@@ -202,11 +227,31 @@ enum End {
 }
 
 pub(crate) struct Example<S> {
-    seed: u64,
+    /// The seed or the scenario that the history comes from.
+    origin: String,
     history: Vec<S>,
     breach: Breach,
+    novelty: Novelty,
     /// See [`Judge::tests`].
     is_test: bool,
+}
+
+/// How the harms of one history differ from the user's list. A later case is a better example of a new bug.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Novelty {
+    Listed,
+    OtherResponses,
+    Unlisted,
+}
+
+impl Novelty {
+    fn of(harms: &Harms, listed: Option<&Harms>) -> Self {
+        match listed {
+            Some(listed) if harms.beyond(listed).is_empty() => Self::Listed,
+            Some(listed) if harms.absent_from(listed, |_| true).is_empty() => Self::OtherResponses,
+            _ => Self::Unlisted,
+        }
+    }
 }
 
 impl Observed {
@@ -230,18 +275,23 @@ impl Observed {
         for (promise, breach) in earlier.breaches {
             self.breaches.entry(promise).or_insert(breach);
         }
-        self.harms.extend(earlier.harms);
+        for (harm, digest) in earlier.harms {
+            let own = self.harms.entry(harm).or_default();
+            *own = own.with(&digest.to_string());
+        }
         self.excused.extend(earlier.excused);
         self.skipped.extend(earlier.skipped);
         self.slowest = self.slowest.max(earlier.slowest);
     }
 
-    /// Notes a breach, unless it is excused. Returns true if it is now the promise's example. Expectation lists store `harm`.
+    /// Notes a breach, unless it is excused. Returns true if it is now the promise's example. Expectation lists store `harm`,
+    /// and a digest of `response`, which says what was wrong.
     fn breach(
         &mut self,
         promise: &'static str,
         harm: &'static str,
         bug: Option<&'static str>,
+        response: &str,
         excuses: &Excuses,
         describe: impl FnOnce() -> (String, Vec<String>),
     ) -> bool {
@@ -252,7 +302,9 @@ impl Observed {
             self.excused.insert(bug, promise);
             return false;
         }
-        self.harms.insert((promise, harm, bug));
+        let digest = self.harms.entry((promise, harm, bug)).or_default();
+        *digest = digest.with(response);
+        self.last_broken = Some(promise);
         let is_listed = excuses.listed.get(promise).is_some_and(|listed| listed.has(harm, bug));
         let is_better = self
             .breaches

@@ -7,9 +7,9 @@ use fencepost_run::write_new_file;
 
 use super::file::{self, Saved};
 use super::shrink::shrink;
-use super::{End, Example, Judge, Observed, Output, Stage};
+use super::{End, Example, Judge, Novelty, Observed, Output, Planned, Stage};
 use crate::assessment::promises::{Breach, Judged, PromiseResult};
-use crate::replay::harms::{ANY_HISTORY, history_name};
+use crate::replay::harms::{ANY_HISTORY, Harms, history_name};
 use crate::targets::Fault;
 
 /// A broker's assignor can depend on the random topic ids. If half of them hide a bug, it then passes once in 65,536 runs.
@@ -44,29 +44,40 @@ impl<S: Clone> Tally<S> {
     /// Returns false if further histories are pointless.
     fn add<J: Judge<Step = S>>(
         &mut self,
-        (seed, index): (u64, usize),
+        history_name: &str,
         history: &[S],
         played: &Observed,
         stage: &Stage<'_>,
     ) -> bool {
         let judged = &mut self.judged;
+        let origin = origin_of(history_name);
         for result in &mut judged.promises {
             let name = result.promise.name;
             let Some(breach) = played.breaches.get(name) else { continue };
             result.broken += 1;
-            for &(_, harm, bug) in played.harms.iter().filter(|(promise, ..)| *promise == name) {
-                // A broker's assignor can depend on the random topic ids, so its bug shows in other histories each time.
-                let varies = bug.is_some() && stage.address.is_some();
-                result.bugs.insert(bug);
-                result.harms.add(harm, bug, &if varies { ANY_HISTORY.to_owned() } else { history_name(seed, index) });
+            if played.last_broken == Some(name) {
+                result.unjudged += played.unjudged;
             }
+            let mut harms = Harms::default();
+            for (&(_, harm, bug), digest) in played.harms.iter().filter(|((promise, ..), _)| *promise == name) {
+                result.bugs.insert(bug);
+                // A broker's assignor can depend on the random topic ids, so its bug shows in other histories each time.
+                match stage.address {
+                    Some(_) if bug.is_some() => harms.add(harm, bug, ANY_HISTORY, None),
+                    Some(_) => harms.add(harm, bug, history_name, None),
+                    None => harms.add(harm, bug, history_name, Some(*digest)),
+                }
+            }
+            result.harms.extend(&harms);
+            let novelty = Novelty::of(&harms, stage.excuses.listed.get(name));
             // A known bug is named only if it explains every breach, and a saved file must be able to pass.
             let is_test = J::tests(name, history, played, stage);
-            let rank = |it: &Breach, is_test| (!it.is_listed, it.bug.is_none(), is_test);
-            let is_better = |old: &Example<S>| rank(breach, is_test) > rank(&old.breach, old.is_test);
+            let rank = |it: &Breach, novelty, is_test| (!it.is_listed, novelty, it.bug.is_none(), is_test);
+            let is_better =
+                |old: &Example<S>| rank(breach, novelty, is_test) > rank(&old.breach, old.novelty, old.is_test);
             if self.examples.get(name).is_none_or(is_better) {
-                self.examples
-                    .insert(name, Example { seed, history: history.to_vec(), breach: breach.clone(), is_test });
+                let (origin, history) = (origin.to_owned(), history.to_vec());
+                self.examples.insert(name, Example { origin, history, breach: breach.clone(), novelty, is_test });
             }
         }
         self.without_result += 1;
@@ -85,7 +96,7 @@ impl<S: Clone> Tally<S> {
         }
         judged.histories += 1;
         let is_repeatable = played.end == End::Complete && stage.address.is_none();
-        judged.finished.extend(is_repeatable.then(|| history_name(seed, index)));
+        judged.finished.extend(is_repeatable.then(|| history_name.to_owned()));
         judged.operations += played.operations;
         judged.skipped.extend(played.skipped.iter().cloned());
         for (situation, count) in &played.tested {
@@ -117,22 +128,32 @@ impl<S: Clone> Tally<S> {
     }
 }
 
+/// The seed or the scenario of a history.
+fn origin_of(history_name: &str) -> &str {
+    history_name.split_once('.').map_or(history_name, |(seed, _)| seed)
+}
+
 /// Plays every history, also after a breach, because one bug must not hide another. Shrinks and saves one per promise.
 pub(super) fn random<J: Judge>(
     stage: &mut Stage<'_>,
     seeds: &mut dyn Iterator<Item = u64>,
+    is_sample: bool,
     output: &mut Output<'_>,
 ) -> Judged {
     let (mut tally, hello, mut is_whole) = (Tally::new::<J>(stage), stage.hello, true);
-    for (seed, (index, history)) in
-        seeds.flat_map(|seed| J::generate(seed, hello).into_iter().enumerate().map(move |it| (seed, it)))
-    {
+    let Planned { histories, scope } = J::planned(hello, is_sample);
+    tally.judged.scope = scope;
+    let random = seeds.flat_map(|seed| {
+        J::generate(seed, hello).into_iter().enumerate().map(move |(index, steps)| (history_name(seed, index), steps))
+    });
+    for (name, history) in histories.into_iter().chain(random) {
         match stage.play::<J>(&history) {
-            Ok(played) => is_whole = tally.add::<J>((seed, index), &history, &played, stage),
+            Ok(played) => is_whole = tally.add::<J>(&name, &history, &played, stage),
             Err(_) if stage.cancelled.load(Ordering::Relaxed) => break,
             Err(fault) => {
-                let saved = output.save(&format!("{}-broken-{seed}", J::WORKLOAD), &file::write(None, None, &history));
-                tally.judged.fault = Some((fault.with_seed(seed), saved));
+                let saved = output
+                    .save(&format!("{}-broken-{}", J::WORKLOAD, origin_of(&name)), &file::write(None, None, &history));
+                tally.judged.fault = Some((Fault { message: format!("{fault} (history {name})"), ..fault }, saved));
             }
         }
         if !is_whole || tally.judged.fault.is_some() {
@@ -150,7 +171,7 @@ pub(super) fn random<J: Judge>(
             tally.judged.fault = Some((Fault { message: format!("shrinking stopped: {fault}"), ..fault }, None));
         }
         let text = file::write(Some(promise), example.breach.bug, &example.history);
-        let saved = output.save(&format!("{}-{promise}-{}", J::WORKLOAD, example.seed), &text);
+        let saved = output.save(&format!("{}-{promise}-{}", J::WORKLOAD, example.origin), &text);
         example.breach.saved = saved;
     }
     tally.finish(is_whole)
@@ -172,7 +193,7 @@ pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
                 break;
             }
         };
-        is_whole = tally.add::<J>((0, 0), &history, &played, stage);
+        is_whole = tally.add::<J>(&history_name(0, 0), &history, &played, stage);
         gap = gap.or_else(|| match (played.skipped.first(), played.breaches.keys().next(), &played.end) {
             (Some(what), ..) => Some(format!("the target skipped {what}, so the run proves no repair")),
             (_, Some(other), End::Early | End::Stalled(false)) if !stage.allows(other) || saved.promise.is_some() => {

@@ -34,7 +34,7 @@ pub(super) fn shrink<J: Judge>(
 
 /// The breach of `steps`, if they can replace the example. An unknown mistake must not shrink into a known bug, nor a
 /// new harm into a listed one.
-pub(super) fn attempt<J: Judge>(
+fn attempt<J: Judge>(
     stage: &mut Stage<'_>,
     promise: &str,
     example: &Example<J::Step>,
@@ -47,6 +47,25 @@ pub(super) fn attempt<J: Judge>(
         .breaches
         .remove(promise)
         .filter(|it| is_fit && is_as_new(it) && (it.bug.is_none() || it.bug == example.breach.bug)))
+}
+
+/// Replaces each step by its `plain` form, if the history then still breaks `promise`.
+pub(super) fn simplify<J: Judge<Step: PartialEq>>(
+    stage: &mut Stage<'_>,
+    promise: &str,
+    example: &mut Example<J::Step>,
+    plain: fn(&J::Step) -> J::Step,
+) -> Result<(), Fault> {
+    for index in 0..example.history.len() {
+        let mut plainer = example.history.clone();
+        plainer[index] = plain(&plainer[index]);
+        if plainer != example.history
+            && let Some(breach) = attempt::<J>(stage, promise, example, &plainer)?
+        {
+            (example.history, example.breach) = (plainer, breach);
+        }
+    }
+    Ok(())
 }
 
 /// Deletes ever shorter runs of items while `attempt` still finds a breach, and keeps the last one.

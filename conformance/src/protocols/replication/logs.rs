@@ -11,10 +11,11 @@
 use std::collections::BTreeMap;
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::replication::{Answer, LogRecord, Operation, Record, Replication, Setup};
+use fencepost_fixtures::replication::{Answer, FollowSnapshot, LogRecord, Operation, Record, Replication, Setup};
 use fencepost_fixtures::trace::Behaviour;
 
 use super::watermarks::common_end;
+use crate::protocols::replayable::Difference;
 
 /// The most offsets in a table.
 const COLUMNS: i64 = 5;
@@ -72,6 +73,19 @@ pub(crate) fn table(
         cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
     };
     Some(rows.iter().map(line).collect())
+}
+
+/// Describes the first snapshot that has fewer of the leader's records than the one before it.
+pub(crate) fn common_record_removed(snapshots: &[FollowSnapshot], leader: &[LogRecord]) -> Option<Difference> {
+    snapshots.array_windows().find_map(|[before, after]| {
+        let had = common_end(&before.records, leader);
+        let has = common_end(&after.records, leader);
+        (has < had).then(|| Difference {
+            part: "log in a snapshot".to_owned(),
+            expected: format!("the leader's records below offset {had}, as in the snapshot before"),
+            got: format!("only those below offset {has}"),
+        })
+    })
 }
 
 /// The logs that right replicas have after the four operations of a trace about convergence.

@@ -7,8 +7,8 @@ use fencepost_fixtures::validated;
 use fencepost_fixtures::yaml::{self, YamlError};
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::Entry;
 use super::pins::Pins;
+use super::{Entry, TargetRecord};
 use crate::replay::harms::Harms;
 
 /// One item of the top-level sequence.
@@ -16,6 +16,7 @@ use crate::replay::harms::Harms;
 #[serde(untagged)]
 pub(super) enum Item {
     Entry(Entry),
+    Target { target: TargetRecord },
     Pins { pinned: Pins },
 }
 
@@ -32,10 +33,17 @@ impl<'de> Deserialize<'de> for Item {
             #[serde(default, deserialize_with = "validated::written")]
             reason: Option<String>,
             link: Option<String>,
+            target: Option<TargetRecord>,
             pinned: Option<Pins>,
         }
         validated::mapping(deserializer, "an entry", |mut fields: Fields| {
             let required = |value: Option<String>, name| value.ok_or_else(|| format!("missing field `{name}`"));
+            if let Some(target) = fields.target.take() {
+                let is_alone = fields == Fields::default();
+                return is_alone
+                    .then_some(Self::Target { target })
+                    .ok_or("`target` must be a separate item of the list".to_owned());
+            }
             match fields.pinned.take() {
                 Some(pinned) if fields == Fields::default() => pinned.check().map(|()| Self::Pins { pinned }),
                 Some(_) => Err("`pinned` must be a separate item of the list".to_owned()),

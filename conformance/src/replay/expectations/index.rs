@@ -8,31 +8,34 @@ use fencepost_fixtures::program::pattern;
 use super::Entry;
 use crate::replay::result::TraceResult;
 
-/// The entries of a list, each with its position.
+/// The entries of a list.
 #[derive(Default)]
 pub(super) struct Entries<'a> {
-    exact: HashMap<&'a str, (usize, &'a Entry)>,
-    wildcards: Vec<(usize, &'a Entry)>,
+    exact: HashMap<&'a str, Vec<&'a Entry>>,
+    wildcards: Vec<&'a Entry>,
 }
 
 impl<'a> Entries<'a> {
     pub(super) fn new(entries: impl Iterator<Item = &'a Entry>) -> Self {
         let mut index = Self::default();
-        for (position, entry) in entries.enumerate() {
+        for entry in entries {
             if pattern::has_wildcard(&entry.trace) {
-                index.wildcards.push((position, entry));
+                index.wildcards.push(entry);
             } else {
-                index.exact.entry(&entry.trace).or_insert((position, entry));
+                index.exact.entry(&entry.trace).or_default().push(entry);
             }
         }
         index
     }
 
-    /// The first entry that matches `id`.
+    /// The entries that match `id`, those without a wildcard first.
+    pub(super) fn all(&self, id: &TraceId) -> impl Iterator<Item = &'a Entry> {
+        let wildcards = self.wildcards.iter().filter(|entry| pattern::matches(&entry.trace, id.as_str()));
+        self.exact.get(id.as_str()).into_iter().flatten().chain(wildcards).copied()
+    }
+
     pub(super) fn get(&self, id: &TraceId) -> Option<&'a Entry> {
-        let wildcard = self.wildcards.iter().find(|(_, entry)| pattern::matches(&entry.trace, id.as_str()));
-        let found = self.exact.get(id.as_str()).into_iter().chain(wildcard);
-        found.min_by_key(|(position, _)| position).map(|(_, entry)| *entry)
+        self.all(id).next()
     }
 }
 

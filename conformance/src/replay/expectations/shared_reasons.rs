@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::TraceId;
+use fencepost_fixtures::{Protocol, TraceId};
 
 use super::file::Item;
 use super::index::Entries;
@@ -13,25 +13,46 @@ const PREFIX: &str = "same cause as ";
 
 impl Entry {
     /// If this entry's reason is `same cause as TRACE`, returns that trace's id.
-    fn refers_to(&self) -> Option<TraceId> {
+    pub(super) fn refers_to(&self) -> Option<TraceId> {
         self.reason.strip_prefix(PREFIX)?.parse().ok()
     }
 }
 
 impl<'a> Entries<'a> {
-    fn explanation(&self, id: &TraceId) -> Option<&'a Entry> {
-        self.get(id).filter(|entry| entry.refers_to().is_none())
+    /// The entry with the reason to which `entry` refers. Of a trace's entries, it prefers the one with the same harm.
+    fn explanation(&self, entry: &Entry) -> Option<&'a Entry> {
+        let id = entry.refers_to()?;
+        let explained = self.all(&id).filter(|other| other.refers_to().is_none());
+        explained.min_by_key(|other| !other.harms.shares_a_harm_with(&entry.harms))
     }
 
     /// The trace that `entry` refers to, if that trace has no entry with a reason of its own.
     pub(super) fn dangling_reference(&self, entry: &Entry) -> Option<TraceId> {
-        entry.refers_to().filter(|id| self.explanation(id).is_none())
+        entry.refers_to().filter(|_| self.explanation(entry).is_none())
+    }
+}
+
+/// The reasons of an update's new entries. Only the first of each cause, and of each harm, asks for an explanation.
+pub(super) struct NewReasons<'a> {
+    by_cause: BTreeMap<&'a TraceId, String>,
+    /// The first test with each harm.
+    first: BTreeMap<(Protocol, String), &'a TraceId>,
+}
+
+impl<'a> NewReasons<'a> {
+    /// `None` if the test has an entry already.
+    pub(super) fn of_first_failure(&mut self, id: &TraceId) -> Option<String> {
+        self.by_cause.remove(id)
+    }
+
+    pub(super) fn of_harm(&mut self, result: &'a TraceResult, harm: String) -> String {
+        let first = *self.first.entry((result.protocol, harm)).or_insert(&result.id);
+        if *first == result.id { UNEXPLAINED.to_owned() } else { format!("{PREFIX}{first}") }
     }
 }
 
 impl Expectations {
-    /// The reasons for the failures that have no entry yet. Only the first of each cause asks for an explanation.
-    pub(super) fn new_reasons<'a>(&self, results: &[&'a TraceResult]) -> BTreeMap<&'a TraceId, String> {
+    pub(super) fn new_reasons<'a>(&self, results: &[&'a TraceResult]) -> NewReasons<'a> {
         let (mut reasons, entries) = (BTreeMap::new(), self.index());
         let unlisted = || results.iter().copied().filter(|result| entries.get(&result.id).is_none());
         let broken = by_fault(unlisted().filter(|result| is_listable(result)));
@@ -44,18 +65,20 @@ impl Expectations {
             reasons.extend(group.iter().map(|result| (&result.id, format!("{PREFIX}{first}"))));
             reasons.insert(first, UNEXPLAINED.to_owned());
         }
-        reasons
+        NewReasons { by_cause: reasons, first: BTreeMap::new() }
     }
 
     /// Moves the reason of each entry that was removed from `old` to the first entry that refers to it.
     pub(super) fn inherit_reasons(&mut self, old: &Self) {
-        let mut heirs: BTreeMap<TraceId, String> = BTreeMap::new();
+        let mut heirs: BTreeMap<(TraceId, &str), String> = BTreeMap::new();
         let (entries, old) = (self.index(), old.index());
         let blocks = self.blocks.iter().flat_map(|block| {
             if let Some(Item::Entry(entry)) = &block.item
-                && let Some(id) = entries.dangling_reference(entry)
-                && let Some(removed) = old.explanation(&id)
+                && let Some(id) = entry.refers_to()
+                && let Some(removed) = old.explanation(entry)
+                && entries.all(&id).all(|other| other.reason != removed.reason)
             {
+                let id = (id, removed.reason.as_str());
                 let mut entry = entry.clone();
                 if let Some(heir) = heirs.get(&id) {
                     entry.reason = format!("{PREFIX}{heir}");

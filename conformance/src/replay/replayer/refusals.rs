@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
 
 use super::comparing::{answered_phrase, compare_named, error_phrase, result_of};
-use super::{End, Run};
+use super::{End, Run, is_internal_error};
 use crate::protocols::replayable::{Difference, Replayable};
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::relay::compare_sends;
@@ -45,10 +45,16 @@ impl<V: Replayable> Run<'_, V> {
             compare_sends::<V>(&BTreeMap::new(), &reply.sends, &mut differences);
             if !differences.is_empty() {
                 let before = state.map(|state| (number, state));
+                let is_rejected = matches!(reply.answered, Answered::Error(_)) && !is_internal_error(&reply.answered);
+                let is_state_known = is_rejected && differences.len() == 1 && differences[0].part == "answer";
                 let mismatch =
                     Mismatch::Error { expected: Some(error.to_string()), got: result_of(reply.answered).err() };
                 let found = (differences, Cause::new::<V>(operation, mismatch));
-                return Err(End::wrong(behaviour, at, number, V::operation_phrase(operation), found, before));
+                let wrong = End::wrong(behaviour, at, number, V::operation_phrase(operation), found, before);
+                if !is_state_known {
+                    return Err(wrong);
+                }
+                self.go_on(wrong)?;
             }
         }
         let (Some(before), true) = (state, asked) else {

@@ -77,6 +77,18 @@ impl Call {
         }
     }
 
+    /// The member id and the epoch or generation by which the coordinator fences this request.
+    pub(in crate::serve) fn credentials(&self) -> Option<(&MemberId, Epoch)> {
+        match self {
+            Self::Heartbeat(request) => Some((&request.member_id, request.member_epoch)),
+            Self::Sync(sync) => Some((&sync.member_id, sync.generation)),
+            Self::ClassicHeartbeat(member_id, _, generation) => Some((member_id, *generation)),
+            Self::Commit(request) => Some((&request.member_id, request.member_epoch)),
+            Self::OffsetFetch(request) => Some((request.member_id.as_ref()?, request.member_epoch)),
+            Self::FindCoordinator | Self::Join(_) | Self::Leave(_) => None,
+        }
+    }
+
     /// The partitions that the sender says it owns, if the request has that field.
     pub(in crate::serve) fn owned(&self) -> Option<Partitions> {
         match self {

@@ -35,6 +35,7 @@ impl Group {
         let (id, member) = group.members().iter().find(|(id, _)| id.as_str() != OTHER)?;
         Some(Membership {
             id: id.clone(),
+            epoch: group.generation(),
             assigned: self.classic.assigned.clone(),
             pending: self.classic.pending.clone(),
             is_static: member.instance_id.is_some(),

@@ -15,6 +15,7 @@ impl Group {
         let (id, member) = group.members.into_iter().find(|(id, _)| id.as_str() != OTHER)?;
         Some(Membership {
             id,
+            epoch: member.member_epoch,
             assigned: of_the_topic(member.assigned.keys()),
             pending: of_the_topic(member.pending_revocation.keys()),
             is_static: member.instance_id.is_some(),

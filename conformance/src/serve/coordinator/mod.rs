@@ -53,6 +53,8 @@ struct OtherMember {
 #[derive(Debug)]
 pub(super) struct Membership {
     pub(super) id: MemberId,
+    /// Its member epoch, or the group's generation.
+    pub(super) epoch: Epoch,
     pub(super) assigned: Partitions,
     /// The partitions that the client owns until it reports that it has released them.
     pub(super) pending: Partitions,

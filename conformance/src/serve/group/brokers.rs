@@ -51,6 +51,7 @@ impl Brokers {
     /// Waits as long as the scenario holds this message.
     fn pass<'a>(&'a self, mut stage: Guard<'a>, traits: &Traits, message: Message) -> Guard<'a> {
         let Some((ticket, kind)) = stage.traps.catch(traits, message) else { return stage };
+        stage.excuses.note_hold();
         let held = if message == Message::Request { "request" } else { "response" };
         stage.history.add(traits.partitions.clone(), "the network", format!("delays the {kind} {held}"));
         stage.advance();
@@ -128,8 +129,9 @@ impl Backend for Brokers {
             return None;
         }
         let effect = if is_served(&stage) { stage.traps.strike(&traits) } else { None };
-        stage.is_disturbed |= effect.is_some();
-        stage.may_exit |= effect.is_some();
+        if effect.is_some() {
+            stage.excuses.note_fault();
+        }
         if effect == Some(Effect::MoveCoordinator) {
             stage.move_coordinator();
         }

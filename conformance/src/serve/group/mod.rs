@@ -9,6 +9,7 @@
 
 mod application;
 mod brokers;
+mod excuses;
 mod history;
 mod ledger;
 mod log;
@@ -261,7 +262,7 @@ fn supervise(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_
         stage.application.as_mut().filter(|it| !it.is_closing).and_then(Application::exit_status)
     {
         stage.catch_up();
-        if stage.may_exit && stage.restarts < RESTARTS_LIMIT {
+        if stage.excuses.may_exit && stage.restarts < RESTARTS_LIMIT {
             stage.history.add([], "the application", format!("exits ({status}), and is restarted"));
             (stage.restarts, stage.progress.needs_start) = (stage.restarts + 1, true);
             return stage.end.clone();

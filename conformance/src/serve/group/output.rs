@@ -48,7 +48,7 @@ impl Stage {
             self.is_pool |= self.is_busy() || ledger.seeks.has_passed(offset);
         }
         self.waste.repeats += usize::from(ledger.is_below_own_commit(offset));
-        let seeks = may_seek && ledger.goes_back(offset) && !self.is_disturbed && !self.knows_of_rebalance;
+        let seeks = may_seek && ledger.goes_back(offset) && !self.excuses.may_omit_commit && !self.knows_of_rebalance;
         let result = self.ledger(partition).read(offset, may_seek);
         self.program_seeks |= seeks && result.is_ok();
         self.judge(result);

@@ -38,6 +38,8 @@ pub(super) enum Harm {
     Invention,
     #[strum(serialize = "read a marker or an aborted record")]
     HiddenRead,
+    #[strum(serialize = "committed without its epoch")]
+    NoEpoch,
 }
 
 impl Harm {
@@ -50,6 +52,9 @@ impl Harm {
             Self::Uncommitted => "An undisturbed release commits what the application has processed",
             Self::TooLow => "A commit names the offset after the last processed record",
             Self::WrongEpoch => "A commit has the leader epoch of its last record, or none",
+            Self::NoEpoch => {
+                "A member's commit has its member epoch or generation, so that the coordinator can fence it"
+            }
             Self::Skip => "The application gets every record that nobody has processed",
             Self::Repeat => "The application gets no record below the previous owner's commit",
             Self::OwnRepeat => "Without a seek, the application gets no record below the client's own commit",

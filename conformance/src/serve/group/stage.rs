@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::Protocol;
 use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
-use fencepost_reference::coordinator::{ErrorCode, MemberId};
+use fencepost_reference::coordinator::{Epoch, ErrorCode, MemberId};
 
 use super::Plan;
 use super::application::Application;
+use super::excuses::Excuses;
 use super::history::{EventLog, list};
 use super::ledger::Ledger;
 use super::rules::{End, Harm, Violation};
@@ -45,10 +46,7 @@ pub(super) struct Stage {
     pub(super) fenced_heartbeats: usize,
     /// True if the client has used its KIP-848 member id, and has no reason to believe that the member is gone.
     relies_on_member_id: bool,
-    /// True if something since the last `settle` may have kept the client from committing.
-    pub(super) is_disturbed: bool,
-    /// True if the scenario has caused an error since the last `settle` or start, after which a program may exit.
-    pub(super) may_exit: bool,
+    pub(super) excuses: Excuses,
     /// True if the application has been kept busy under `max_poll_ms`, and the client has not left since.
     pub(super) may_time_out: bool,
     /// The number of restarts after such an exit.
@@ -93,8 +91,7 @@ impl Stage {
             reported: Partitions::new(),
             fenced_heartbeats: 0,
             relies_on_member_id: false,
-            is_disturbed: false,
-            may_exit: false,
+            excuses: Excuses::NONE,
             may_time_out: false,
             restarts: 0,
             plan,
@@ -154,7 +151,8 @@ impl Stage {
         self.ledgers.values_mut().for_each(Ledger::restart);
         self.tenure.end();
         self.check_commits();
-        (self.superseded, self.superseded_requests, self.may_exit) = (BTreeSet::new(), 0, false);
+        (self.superseded, self.superseded_requests) = (BTreeSet::new(), 0);
+        self.excuses.may_exit = false;
         (self.reported, self.fenced_heartbeats, self.relies_on_member_id) = (Partitions::new(), 0, false);
         // Only a static member survives its process. Under KIP-848, it must have left to be replaced.
         let is_classic = self.group.protocol() == Some(GroupProtocol::Classic);
@@ -173,7 +171,8 @@ impl Stage {
     }
 
     pub(super) fn move_coordinator(&mut self) {
-        (self.coordinator, self.is_disturbed, self.may_exit) = (3 - self.coordinator, true, true);
+        self.coordinator = 3 - self.coordinator;
+        self.excuses.note_fault();
         self.history.add([], "the coordinator", format!("moves to broker {}", self.coordinator));
     }
 
@@ -204,6 +203,7 @@ impl Stage {
         self.superseded_requests += usize::from(call.sender().is_some_and(|id| self.superseded.contains(id)));
         let mut lowers = Partitions::new();
         if let Call::Commit(request) = call {
+            self.check_epoch(request);
             lowers.extend(offsets(request).filter(|(one, to)| *to < self.ledgers[one].committed).map(|(one, _)| one));
         }
         let partitions: Partitions = match call {
@@ -234,6 +234,20 @@ impl Stage {
         ];
         let kinds = kinds.into_iter().filter_map(|(kind, fits)| fits.then_some(kind)).collect();
         Traits { kinds, partitions, lowers }
+    }
+
+    /// Kafka accepts a commit without an epoch whenever the group is empty, and it then overwrites a later owner's offset.
+    /// So the request is wrong, although our group always has the other member and refuses it.
+    fn check_epoch(&mut self, request: &OffsetCommitRequest) {
+        let has_joined = self.application.as_ref().is_some_and(|it| it.has_joined);
+        if let Some((partition, offset)) = offsets(request).next()
+            && has_joined
+            && request.member_epoch < Epoch::JOIN
+        {
+            let detail =
+                format!("the member committed {partition} offset {offset} with the epoch {}", request.member_epoch.0);
+            self.judge(Err(Harm::NoEpoch.at(partition, detail)));
+        }
     }
 
     /// A join says what the client owns, even if the coordinator never handles it.
@@ -322,10 +336,11 @@ impl Stage {
             }
         }
         // A client that exceeds its poll interval leaves in the middle of a record.
-        let has_timed_out = call.is_leave() && self.is_busy();
-        self.is_disturbed |= has_timed_out;
-        self.may_exit |= has_timed_out;
-        let must_commit = !(self.is_disturbed || self.plan.allows_repeats || self.is_busy() || self.traps.is_holding());
+        if call.is_leave() && self.is_busy() {
+            self.excuses.note_fault();
+        }
+        let must_commit =
+            !(self.excuses.may_omit_commit || self.plan.allows_repeats || self.is_busy() || self.traps.is_holding());
         for (partition, ledger) in &mut self.ledgers {
             let was_owned = !ledger.is_released();
             match (self.reported.contains(partition), call.is_heartbeat()) {
@@ -387,8 +402,9 @@ impl Stage {
         );
         self.knows_of_rebalance |= error == Some(ErrorCode::RebalanceInProgress);
         self.relies_on_member_id &= !is_fenced;
-        self.is_disturbed |= is_fenced || (matches!(call, Call::Commit(_)) && error.is_some());
-        self.may_exit |= is_fenced;
+        if error.is_some() {
+            self.excuses.note_error(call, is_fenced, self.group.client().as_ref());
+        }
         if call.is_heartbeat() {
             // A busy application may hold records that the client can no longer take back.
             self.fenced_heartbeats = if is_fenced && !self.is_busy() { self.fenced_heartbeats + 1 } else { 0 };

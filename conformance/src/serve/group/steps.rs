@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use super::application::Application;
+use super::excuses::Excuses;
 use super::history::list;
 use super::ledger::range;
 use super::rules::{End, Harm, Violation};
@@ -245,6 +246,7 @@ impl Stage {
             Action::Step(step) => self.step(step),
             Action::Join if self.running().has_joined => Status::Done,
             Action::Join => {
+                self.excuses.note_rebalance(None);
                 let limit = self.progress.start_timeout;
                 if self.progress.is_start_overdue() {
                     let message =
@@ -271,8 +273,9 @@ impl Stage {
             Action::CommitUpTo(ends) => {
                 let Some(&(partition, end)) = ends.iter().find(|(one, end)| self.ledgers[one].committed < *end) else {
                     let is_obstructed = self.traps.obstruct();
-                    self.is_disturbed &= is_obstructed;
-                    self.may_exit &= is_obstructed;
+                    if !is_obstructed {
+                        self.excuses = Excuses::NONE;
+                    }
                     self.knows_of_rebalance &= is_obstructed;
                     return Status::Done;
                 };
@@ -306,6 +309,7 @@ impl Stage {
         match *step {
             Step::Assign(ref target) => {
                 self.history.add([], "the assignor", format!("gives the client {}", list(target)));
+                self.excuses.note_rebalance(self.group.client().as_ref());
                 self.group.assign(target.clone());
                 self.hand_over();
             }
@@ -324,8 +328,9 @@ impl Stage {
                 self.resume();
                 // The application may exceed its poll interval, after which the client cannot commit.
                 self.may_time_out = self.scenario.max_poll_ms.is_some();
-                self.is_disturbed |= self.may_time_out;
-                self.may_exit |= self.may_time_out;
+                if self.may_time_out {
+                    self.excuses.note_fault();
+                }
                 let ledger = self.ledger(partition);
                 let slow = ledger.next_from(ledger.produced_at);
                 // A pool may have taken all these records already.
@@ -352,7 +357,7 @@ impl Stage {
             }
             Step::Remove => {
                 self.history.add([], "the coordinator", "expires the client's session".to_owned());
-                (self.is_disturbed, self.may_exit) = (true, true);
+                self.excuses.note_fault();
                 self.tenure.end();
                 self.group.remove_client();
                 self.hand_over();

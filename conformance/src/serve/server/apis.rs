@@ -20,21 +20,21 @@ use crate::codec::{self, CodecError};
 use crate::serve::phase::node_id;
 use crate::serve::player::lock;
 
-/// What Kafka 4.1 offers a consumer.
+/// What Kafka 4.4 offers a consumer.
 pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 16] = [
     // `Produce` is advertised but never served. librdkafka infers the message format from its versions.
     (ApiKey::Produce, 3..=13),
     (ApiKey::Fetch, 4..=18),
-    (ApiKey::ListOffsets, 1..=10),
+    (ApiKey::ListOffsets, 1..=11),
     (ApiKey::Metadata, 0..=13),
-    (ApiKey::OffsetCommit, 2..=9),
-    (ApiKey::OffsetFetch, 1..=9),
+    (ApiKey::OffsetCommit, 2..=10),
+    (ApiKey::OffsetFetch, 1..=10),
     (ApiKey::FindCoordinator, 0..=6),
     (ApiKey::JoinGroup, 0..=9),
     (ApiKey::Heartbeat, 0..=4),
     (ApiKey::LeaveGroup, 0..=5),
     (ApiKey::SyncGroup, 0..=5),
-    (ApiKey::ApiVersions, 0..=4),
+    (ApiKey::ApiVersions, 0..=5),
     (ApiKey::InitProducerId, 0..=5),
     (ApiKey::OffsetForLeaderEpoch, 2..=4),
     (ApiKey::DescribeConfigs, 1..=4),

@@ -66,6 +66,15 @@ impl Commits {
         let (transactional, working) = (BTreeSet::new(), BTreeSet::new());
         Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working }
     }
+
+    /// Numbers the next commit. Returns `None` if this play leaves it out.
+    pub(super) fn next_number(&mut self) -> Option<i64> {
+        self.number += 1;
+        match &self.sent {
+            Sent::Only { numbers, .. } if !numbers.contains(&self.number) => None,
+            _ => Some(self.number),
+        }
+    }
 }
 
 impl Group<'_> {
@@ -78,11 +87,12 @@ impl Group<'_> {
     }
 
     /// `None` if either response is right: the sender has lost a partition, and no other member has received it yet.
+    /// The same holds while a partition has two owners, which is a breach of its own.
     fn situation(&self, commit: &Commit) -> Option<Situation> {
         let (member, taken) = (&self.members[&commit.member], self.taken(commit));
         let (known, owned) = (&member.known, &member.client.owned);
         let is_owner = known.is_member && commit.partitions.iter().all(|(it, grant)| owned.get(it) == Some(grant));
-        (is_owner || !taken.is_empty()).then(|| Situation {
+        (is_owner == taken.is_empty()).then(|| Situation {
             taken,
             sender: known.is_member.then(|| (known.epoch, known.assigned.clone())),
             is_behind: commit.epoch == known.epoch && self.members.values().any(|it| it.known.epoch > known.epoch),
@@ -136,11 +146,7 @@ impl Group<'_> {
     }
 
     fn deliver(&mut self, commit: &Commit, offset: Option<i64>, aborts: bool) -> Result<(), Stop> {
-        self.commits.number += 1;
-        let number = self.commits.number;
-        if matches!(&self.commits.sent, Sent::Only { numbers, .. } if !numbers.contains(&number)) {
-            return Ok(());
-        }
+        let Some(number) = self.commits.next_number() else { return Ok(()) };
         let mut offsets: BTreeMap<_, _> = commit.partitions.keys().map(|&it| (it, self.value(it, offset))).collect();
         let is_transactional = self.commits.transactional.contains(&commit.member);
         let producer = is_transactional.then(|| self.choose_producer(commit.member, aborts)).transpose()?;
@@ -156,7 +162,8 @@ impl Group<'_> {
             }
         };
         let operation = if is_transactional { TXN_COMMIT } else { "commit" };
-        let listed = match self.request(operation, request)? {
+        let promise = if self.taken(commit).is_empty() { OWNER_ACCEPTED } else { FORMER_OWNER_REFUSED };
+        let listed = match self.request(operation, Some(promise), request)? {
             None => {
                 self.commits.transactional.remove(&commit.member);
                 return Ok(());

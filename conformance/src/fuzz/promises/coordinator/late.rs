@@ -30,7 +30,7 @@ impl Group<'_> {
             None => omitted.clear(),
             Some(answer) => {
                 let epoch = required(answer.epoch, "heartbeat", "epoch")?.0;
-                let assigned = answer.assigned.flatten().map(|all| self.recognize(name, &all)).transpose()?;
+                let assigned = answer.assigned.flatten().map(|all| self.recognize(name, &all));
                 let member = self.member(name);
                 member.known.epoch = epoch;
                 member.known.assigned = assigned.unwrap_or_else(|| before.assigned.clone());

@@ -130,13 +130,13 @@ impl Group<'_> {
             Err(error) if joins && before.is_member && error == "FENCED_MEMBER_EPOCH" => {
                 return self.rejoin_fenced(name);
             }
-            Err(error) => return self.fenced(name, &error),
+            Err(error) => return self.fenced(name, &error, &before),
         };
         let epoch = required(answer.epoch, "heartbeat", "epoch")?.0;
         if epoch < 0 {
-            return self.fenced(name, &format!("epoch {epoch}"));
+            return self.fenced(name, &format!("epoch {epoch}"), &before);
         }
-        let assigned = answer.assigned.flatten().map(|all| self.recognize(name, &all)).transpose()?;
+        let assigned = answer.assigned.flatten().map(|all| self.recognize(name, &all));
         let known = &mut self.member(name).known;
         (known.is_member, known.epoch) = (true, epoch);
         if joins || assigned.is_some() {
@@ -154,13 +154,14 @@ impl Group<'_> {
         if let Some(assigned) = assigned.filter(|_| epoch > 0) {
             client.assigned = assigned;
         }
-        self.take_assignment(name)
+        self.take_assignment(name);
+        Ok(())
     }
 
-    pub(super) fn recognize(&mut self, name: Name, assigned: &BTreeSet<TopicPartition>) -> Result<Partitions, Stop> {
+    pub(super) fn recognize(&mut self, name: Name, assigned: &BTreeSet<TopicPartition>) -> Partitions {
         let known: Partitions = self.partitions.iter().copied().filter(|it| assigned.contains(&it.name())).collect();
         let Some(other) = assigned.iter().find(|it| known.iter().all(|own| own.name() != **it)) else {
-            return Ok(known);
+            return known;
         };
         let has_pattern = self.address.is_some_and(|address| address.sends_pattern);
         let advice = if has_pattern { " (--max-version ConsumerGroupHeartbeat=0 sends no pattern)" } else { "" };
@@ -169,16 +170,13 @@ impl Group<'_> {
             "a member receives a foreign partition",
             format!("{name} receives {other}, which is in none of the group's topics{advice}"),
         );
-        Err(Stop::Over)
+        known
     }
 
-    /// The coordinator refuses a join because it still knows the member. If that is excused, the member leaves first.
+    /// The coordinator refuses a join because it still knows the member. So the member leaves first.
     fn rejoin_fenced(&mut self, name: Name) -> Result<(), Stop> {
         let message = format!("{name} cannot join again while it is a member, and gets FENCED_MEMBER_EPOCH");
         self.known_breach(MEMBER_STAYS, "a member cannot join again", Some(FENCED_REJOIN), message);
-        if !self.excuses.bugs.contains(FENCED_REJOIN) {
-            return Err(Stop::Over);
-        }
         self.member(name).known.is_member = false;
         self.assign()?;
         self.send("leave", &json!({ "member": name, "epoch": -1 }))?.ok_or(Stop::Over)?.ok();
@@ -186,11 +184,16 @@ impl Group<'_> {
     }
 
     /// The member joins again at once, because coordinators differ in whether they keep a fenced member.
-    fn fenced(&mut self, name: Name, error: &str) -> Result<(), Stop> {
+    fn fenced(&mut self, name: Name, error: &str, before: &Known) -> Result<(), Stop> {
         let member = &self.members[&name];
         if !member.has_joined() {
             self.breach(MEMBER_STAYS, "a member cannot join", format!("{name} cannot join, and gets {error}"));
-            return Err(Stop::Over);
+            // The coordinator may or may not have kept a member that it already had.
+            if before.is_member {
+                return Err(Stop::Over);
+            }
+            self.member(name).known = before.clone();
+            return Ok(());
         }
         if member.known.is_member && member.client.lost <= 1 {
             let lost = if member.client.lost == 0 { "no" } else { "only one" };
@@ -207,7 +210,7 @@ impl Group<'_> {
         self.join(name)
     }
 
-    fn take_assignment(&mut self, name: Name) -> Result<(), Stop> {
+    fn take_assignment(&mut self, name: Name) {
         for partition in self.members[&name].client.assigned.clone() {
             let grant = self.grants.len();
             if *self.member(name).client.owned.entry(partition).or_insert(grant) == grant {
@@ -220,10 +223,8 @@ impl Group<'_> {
             if let Some((other, _)) = self.members.iter().find(|(other, it)| **other != name && it.owns(partition)) {
                 let message = format!("{name} has {}, which {other} has not released", partition.name());
                 self.breach(ONE_OWNER, "a partition has two owners", message);
-                return Err(Stop::Over);
             }
         }
-        Ok(())
     }
 
     pub(super) fn leave(&mut self, name: Name) -> Result<(), Stop> {
@@ -308,7 +309,8 @@ impl Group<'_> {
                 "the group does not converge",
                 format!("after {rounds} rounds of heartbeats, {problem}"),
             );
-            Err(Stop::Stalled)
+            // A broker would take its whole time for every further stall.
+            if self.address.is_some() { Err(Stop::Stalled) } else { Ok(()) }
         })
     }
 

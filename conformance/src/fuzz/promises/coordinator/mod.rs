@@ -11,6 +11,7 @@
 //! | `one-owner`, `member-stays`, `converges` | `members` |
 //! | a heartbeat that arrives again | `late` |
 //! | `former-owner-refused`, `owner-accepted` | `commits` |
+//! | commits that no owner could have sent | `intruders` |
 //! | `stored`: the values of commits, transactions and fetches | `offsets` |
 //! | the causes of Kafka's own zombie commits | `findings` |
 
@@ -19,6 +20,7 @@ mod findings;
 mod generate;
 mod group;
 mod history;
+mod intruders;
 mod late;
 mod members;
 mod offsets;
@@ -32,7 +34,7 @@ use self::findings::{REJOIN, SECOND_REVOCATION, SMALLER_SUBSCRIPTION};
 use self::history::Step;
 use self::offsets::Inputs;
 use super::shrink::minimize;
-use super::{End, Example, Judge, Observed, Stage};
+use super::{End, Example, Judge, Observed, Planned, Stage};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{BugTest, Promise};
 use crate::assessment::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
@@ -57,6 +59,7 @@ impl Judge for Coordinator {
     type Step = Step;
 
     const WORKLOAD: Workload = Workload::Fencing;
+    const SUBJECT: &'static str = "fencing";
     const FEATURES: &'static [Feature] = &[];
     const COUNT: u64 = 140;
     const PROMISES: &'static [Promise] = &[
@@ -80,6 +83,10 @@ impl Judge for Coordinator {
         BugTest { bug: SMALLER_SUBSCRIPTION, promise: FORMER_OWNER_REFUSED, exposed_in: &[SMALLER_SUBSCRIPTION] },
         BugTest { bug: REJOIN, promise: FORMER_OWNER_REFUSED, exposed_in: &[REJOIN] },
     ];
+
+    fn planned(_: &Hello, _: bool) -> Planned<Step> {
+        Planned { histories: vec![("empty-group".to_owned(), generate::empty_at_fail_over())], scope: None }
+    }
 
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
         let features = &hello.features;

@@ -10,6 +10,8 @@ use crate::fuzz::dice::{Limits, rolls};
 /// The numbers of steps. Only a long history fills an epoch file, or needs many truncations in a row.
 const LENGTHS: [usize; 6] = [15, 30, 30, 45, 60, LONGEST];
 const LONGEST: usize = 120;
+/// The steps of a history with restarts, before those are added.
+const RESTARTING_LENGTH: usize = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::Display)]
 pub(crate) enum Replica {
@@ -19,9 +21,9 @@ pub(crate) enum Replica {
 }
 
 impl Replica {
-    pub(super) const ALL: [Self; 3] = [Self::A, Self::B, Self::C];
+    pub(crate) const ALL: [Self; 3] = [Self::A, Self::B, Self::C];
 
-    pub(super) fn name(self) -> BrokerName {
+    pub(crate) fn name(self) -> BrokerName {
         self.to_string().parse().expect("a valid name")
     }
 }
@@ -40,6 +42,10 @@ pub(crate) enum Step {
     Produce(u8),
     /// This replica learns of the current leader, and catches up.
     Follow(Replica),
+    /// This replica shuts down cleanly, and starts. A leader is then elected again, in a new epoch.
+    Restart(Replica),
+    /// The same, after a crash of the process.
+    Crash(Replica),
 }
 
 impl Step {
@@ -48,7 +54,7 @@ impl Step {
         match *self {
             Self::Elect { leader, .. } => Self::Elect { leader, without: BTreeSet::new() },
             Self::Produce(_) => Self::Produce(1),
-            Self::Follow(follower) => Self::Follow(follower),
+            Self::Follow(_) | Self::Restart(_) | Self::Crash(_) => self.clone(),
         }
     }
 }
@@ -79,4 +85,32 @@ pub(super) fn generate(seed: u64) -> Vec<Step> {
     }
     steps.extend(followers(leader).into_iter().map(Step::Follow));
     steps
+}
+
+/// The start of another random history, with restarts in between. They are either all clean or all crashes.
+pub(super) fn with_restarts(seed: u64) -> Vec<Step> {
+    let rolls = rolls(seed ^ (1 << 63), RESTARTING_LENGTH + 1);
+    let mut limits = Limits::default();
+    let restart = if limits.dice(&rolls[0]).one_in(3) { Step::Restart } else { Step::Crash };
+    let mut steps = Vec::new();
+    for (step, roll) in generate(!seed).into_iter().zip(&rolls[1..]) {
+        let mut dice = limits.dice(roll);
+        steps.push(step);
+        steps.extend(dice.one_in(4).then(|| restart(dice.pick(&Replica::ALL))));
+    }
+    steps.extend(Replica::ALL.map(Step::Follow));
+    steps
+}
+
+/// KIP-101's first scenario: a follower restarts with a record above its high watermark, which its leader has too.
+pub(super) fn of_kip_101() -> Vec<(String, Vec<Step>)> {
+    use Replica::{A, B, C};
+    let history = |restart| {
+        let elect = Step::Elect { leader: A, without: BTreeSet::new() };
+        vec![elect, Step::Produce(1), Step::Follow(B), Step::Follow(C), restart, Step::Follow(B)]
+    };
+    vec![
+        ("kip-101-crash".to_owned(), history(Step::Crash(B))),
+        ("kip-101-restart".to_owned(), history(Step::Restart(B))),
+    ]
 }

@@ -7,6 +7,7 @@ mod convert;
 mod follow;
 mod functions;
 mod gaps;
+mod network;
 mod rules;
 mod tiering;
 mod waiting;

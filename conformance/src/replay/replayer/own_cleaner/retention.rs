@@ -28,6 +28,10 @@ impl Retention {
         self.started = None;
     }
 
+    pub(super) fn started_ms(self) -> Option<i64> {
+        self.started.map(|(from_ms, _)| from_ms)
+    }
+
     pub(super) fn may_be_over(self, now_ms: i64, setting_ms: i64) -> bool {
         self.started.is_some_and(|(from_ms, shortest_ms)| now_ms >= from_ms.saturating_add(shortest_ms.min(setting_ms)))
     }

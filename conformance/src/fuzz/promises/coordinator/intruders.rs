@@ -1,0 +1,64 @@
+//! The commits that end each history, and that no owner could have sent. A coordinator must refuse them.
+
+use std::collections::BTreeMap;
+
+use fencepost_fixtures::fencing::{Commit, Operation};
+use fencepost_fixtures::names::{Epoch, MemberName};
+
+use super::FORMER_OWNER_REFUSED;
+use super::group::{Group, Stop, required};
+use super::history::Partition;
+
+/// An epoch that is this far above every member's is also above any that the coordinator has not announced yet.
+const FAR_AHEAD: i32 = 1000;
+
+struct Intruder {
+    /// A driver may skip this, although it must not skip an owner's commit.
+    operation: &'static str,
+    situation: &'static str,
+    harm: &'static str,
+}
+
+const UNISSUED_EPOCH: Intruder = Intruder {
+    operation: "commit with an unknown epoch",
+    situation: "a commit with an epoch that its sender never had",
+    harm: "a commit with an epoch that its sender never had is accepted",
+};
+const NO_EPOCH: Intruder = Intruder {
+    operation: "commit without an epoch",
+    situation: "an administrator's commit without an epoch",
+    harm: "a commit without an epoch overwrites an owner's offset",
+};
+
+impl Group<'_> {
+    pub(super) fn send_intruders(&mut self) -> Result<(), Stop> {
+        let mut members = self.members.iter().filter(|(_, member)| member.known.is_member);
+        let owner = members.find_map(|(name, member)| Some((*name, *member.client.owned.keys().next()?)));
+        let Some((owner, partition)) = owner else { return Ok(()) };
+        let newest = self.members.values().map(|member| member.known.epoch).max().unwrap_or_default();
+        self.intrude(&UNISSUED_EPOCH, owner.in_requests(), newest.saturating_add(FAR_AHEAD), partition)?;
+        self.intrude(&NO_EPOCH, "".parse().expect("an administrator has no name"), -1, partition)?;
+        self.check_offsets()
+    }
+
+    fn intrude(&mut self, kind: &Intruder, member: MemberName, epoch: i32, partition: Partition) -> Result<(), Stop> {
+        if self.commits.next_number().is_none() {
+            return Ok(());
+        }
+        let value = self.value(partition, None);
+        let offsets = [(partition.name(), value.clone())].into();
+        let commit = Commit { id: None, member, epoch: Epoch(epoch), offsets, instance: None, version: None };
+        let Some(response) = self.request(kind.operation, Some(FORMER_OWNER_REFUSED), Operation::Commit(commit))?
+        else {
+            return Ok(());
+        };
+        self.count(kind.situation);
+        let Ok(answer) = response else { return Ok(()) };
+        if !required(answer.committed, "commit", "committed")?.contains(&partition.name()) {
+            return Ok(());
+        }
+        let message = format!("{} has an owner, but {} is accepted", partition.name(), kind.situation);
+        self.breach(FORMER_OWNER_REFUSED, kind.harm, message);
+        self.note_accepted(BTreeMap::from([(partition, value)]), None, true)
+    }
+}

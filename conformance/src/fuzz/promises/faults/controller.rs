@@ -1,0 +1,262 @@
+//! The controller of a history: its elections, its changes of the ISR, its late metadata, and the restarts.
+//!
+//! It keeps Kafka's conditions for a safe record, or else notes that they have ended. So a leader's own ISR always
+//! contains the controller's, a follower joins only with the leader's whole log, and a replica that has lost records
+//! leaves the ISR. For a design that commits by majority, it elects only as Raft would.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::replication::{Follow, Operation, Start};
+
+use super::history::Replica;
+use super::play::{Play, Stop};
+use crate::assessment::situations::{COMMITTED, ISR_EXPANDED, ISR_SHRUNK, POWER_LOSS, RESTARTED};
+use crate::fuzz::promises::Stage;
+use crate::fuzz::promises::replicas::{MAJORITY, THIRD};
+use crate::protocols::replication::phrases;
+
+/// A partition record.
+#[derive(Clone, PartialEq, Eq)]
+struct Term {
+    leader: Replica,
+    epoch: i32,
+    isr: BTreeSet<Replica>,
+    partition_epoch: i32,
+}
+
+/// The last record that a replica has applied.
+struct Applied {
+    term: Term,
+    /// True if the replica has restarted since, and so knows no partition.
+    is_forgotten: bool,
+    /// True if it has stayed the leader across an epoch that it never saw. That is the cause of Kafka's `lost-ack`.
+    has_missed_an_epoch: bool,
+}
+
+pub(super) struct Controller {
+    /// The replicas that the driver runs.
+    pub(super) replicas: BTreeSet<Replica>,
+    pub(super) by_majority: bool,
+    pub(super) elects_uncleanly: bool,
+    term: Option<Term>,
+    applied: BTreeMap<Replica, Applied>,
+    /// The followers that have caught up in the current epoch.
+    caught_up: BTreeSet<Replica>,
+    /// The epoch of the last unclean election.
+    unclean_epoch: i32,
+}
+
+impl Controller {
+    pub(super) fn new(stage: &Stage<'_>) -> Self {
+        let by_majority = stage.allows(MAJORITY);
+        Self {
+            replicas: Replica::ALL.into_iter().filter(|it| *it != Replica::C || !stage.allows(THIRD)).collect(),
+            by_majority,
+            elects_uncleanly: !by_majority && !stage.allows(COMMITTED),
+            term: None,
+            applied: BTreeMap::new(),
+            caught_up: BTreeSet::new(),
+            unclean_epoch: 0,
+        }
+    }
+
+    pub(super) fn leader(&self) -> Option<Replica> {
+        self.term.as_ref().map(|term| term.leader)
+    }
+
+    fn known_by(&self, replica: Replica) -> Option<&Term> {
+        self.applied.get(&replica).filter(|it| !it.is_forgotten).map(|it| &it.term)
+    }
+
+    pub(super) fn epoch_of(&self, replica: Replica) -> Option<i32> {
+        self.known_by(replica).map(|term| term.epoch)
+    }
+
+    pub(super) fn leader_of(&self, replica: Replica) -> Option<Replica> {
+        self.known_by(replica).map(|term| term.leader)
+    }
+
+    /// True if the replica takes itself for the leader.
+    pub(super) fn leads(&self, replica: Replica) -> bool {
+        self.leader_of(replica) == Some(replica)
+    }
+
+    pub(super) fn is_current(&self, replica: Replica) -> bool {
+        self.term.as_ref().is_some_and(|term| self.epoch_of(replica) == Some(term.epoch))
+    }
+
+    pub(super) fn has_missed_an_epoch(&self, leader: Replica) -> bool {
+        self.applied.get(&leader).is_some_and(|it| it.has_missed_an_epoch)
+    }
+
+    /// `None` for a follower. Otherwise true unless an unclean election has followed the leader's epoch.
+    /// A design may remember its role across a restart, so that changes nothing here.
+    pub(super) fn acknowledges(&self, replica: Replica) -> Option<bool> {
+        let term = &self.applied.get(&replica)?.term;
+        (term.leader == replica).then_some(term.epoch >= self.unclean_epoch)
+    }
+
+    /// The replicas that must have every acknowledged record, because they lead or can be elected cleanly.
+    pub(super) fn keepers(&self) -> BTreeSet<Replica> {
+        match &self.term {
+            Some(term) if self.by_majority => [term.leader].into(),
+            Some(term) => term.isr.clone(),
+            None => BTreeSet::new(),
+        }
+    }
+
+    pub(super) fn note_caught_up(&mut self, follower: Replica) {
+        self.caught_up.insert(follower);
+    }
+
+    pub(super) fn describe(&self, replica: Replica) -> String {
+        let role = match self.known_by(replica) {
+            None => "has no metadata".to_owned(),
+            Some(term) if term.leader == replica => format!("leads epoch {}", term.epoch),
+            Some(term) => format!("follows {} in epoch {}", term.leader, term.epoch),
+        };
+        let is_in_sync = self.term.as_ref().is_some_and(|term| term.isr.contains(&replica));
+        if is_in_sync { role + ", in the ISR" } else { role }
+    }
+
+    fn start_epoch(&mut self, leader: Replica, isr: BTreeSet<Replica>) -> i32 {
+        let (epoch, partition_epoch) = self.term.as_ref().map_or((0, 0), |it| (it.epoch + 1, it.partition_epoch + 1));
+        self.term = Some(Term { leader, epoch, isr, partition_epoch });
+        self.caught_up.clear();
+        epoch
+    }
+
+    /// Returns false if nothing changes. A design that commits by majority has no use for an ISR.
+    fn change_isr(&mut self, follower: Replica, is_member: bool) -> bool {
+        let Some(term) = self.term.as_mut().filter(|term| term.leader != follower && !self.by_majority) else {
+            return false;
+        };
+        let has_changed = if is_member { term.isr.insert(follower) } else { term.isr.remove(&follower) };
+        term.partition_epoch += i32::from(has_changed);
+        has_changed
+    }
+}
+
+impl Play<'_> {
+    pub(super) fn elect(&mut self, leader: Replica, without: &BTreeSet<Replica>, is_late: bool) -> Result<(), Stop> {
+        let Controller { replicas, term, .. } = &self.controller;
+        if !replicas.contains(&leader) {
+            return Ok(());
+        }
+        if self.controller.by_majority {
+            return self.elect_by_majority(leader);
+        }
+        let mut isr = term.as_ref().map_or(replicas, |term| &term.isr).clone();
+        if !isr.contains(&leader) {
+            return if self.controller.elects_uncleanly { self.elect_uncleanly(leader) } else { Ok(()) };
+        }
+        isr.retain(|member| *member == leader || !without.contains(member));
+        self.announce(leader, isr, "");
+        if is_late { Ok(()) } else { self.learn(leader) }
+    }
+
+    fn announce(&mut self, leader: Replica, isr: BTreeSet<Replica>, how: &str) -> i32 {
+        let epoch = self.controller.start_epoch(leader, isr);
+        self.events.push(format!("the controller elects {leader}{how} in epoch {epoch}"));
+        epoch
+    }
+
+    fn elect_uncleanly(&mut self, leader: Replica) -> Result<(), Stop> {
+        self.controller.unclean_epoch = self.announce(leader, [leader].into(), " uncleanly");
+        self.record.keep_only_those_of(leader);
+        self.played.count(COMMITTED);
+        // Under an older leader, it could still remove the records that stay protected.
+        self.learn(leader)
+    }
+
+    /// The candidate has every entry that a majority may have, and one voter leaves the old epoch with it.
+    fn elect_by_majority(&mut self, leader: Replica) -> Result<(), Stop> {
+        let former = self.controller.leader().unwrap_or(leader);
+        let has = |record| self.record.seen(leader).log.contains(record) || !self.record.was_copied(record);
+        let is_eligible = self.controller.caught_up.contains(&leader) && self.record.seen(former).log.iter().all(has);
+        if former != leader && !is_eligible {
+            return Ok(());
+        }
+        let others = self.controller.replicas.iter().copied().filter(|it| *it != leader);
+        let voter = others.min_by_key(|it| *it == former).expect("there are two replicas");
+        self.announce(leader, self.controller.replicas.clone(), "");
+        self.learn(leader)?;
+        self.learn(voter)
+    }
+
+    pub(super) fn learn(&mut self, replica: Replica) -> Result<(), Stop> {
+        let controller = &mut self.controller;
+        let Some(term) = controller.term.clone().filter(|_| controller.replicas.contains(&replica)) else {
+            return Ok(());
+        };
+        let known = controller.known_by(replica);
+        if known == Some(&term) {
+            return Ok(());
+        }
+        let has_missed_an_epoch = known.is_some_and(|known| {
+            let stays_leader = known.leader == replica && term.leader == replica;
+            stays_leader && (term.epoch > known.epoch + 1 || controller.has_missed_an_epoch(replica))
+        });
+        let isr = term.isr.iter().map(|member| member.name()).collect();
+        let record =
+            Follow { leader: term.leader.name(), leader_epoch: term.epoch, isr, partition_epoch: term.partition_epoch };
+        controller.applied.insert(replica, Applied { term, is_forgotten: false, has_missed_an_epoch });
+        self.perform(replica, &Operation::Metadata(vec![record.record()]))
+    }
+
+    pub(super) fn shrink(&mut self, follower: Replica) {
+        if self.controller.change_isr(follower, false) {
+            self.events.push(format!("the controller removes {follower} from the ISR"));
+            self.played.count(ISR_SHRUNK);
+        }
+    }
+
+    pub(super) fn expand(&mut self, follower: Replica) -> Result<(), Stop> {
+        let Some(leader) = self.controller.leader() else { return Ok(()) };
+        let is_in_sync = self.controller.is_current(leader)
+            && self.controller.is_current(follower)
+            && self.record.seen(follower).log == self.record.seen(leader).log;
+        if !(is_in_sync && self.controller.change_isr(follower, true)) {
+            return Ok(());
+        }
+        self.events.push(format!("the controller adds {follower} to the ISR"));
+        self.played.count(ISR_EXPANDED);
+        self.learn(leader)
+    }
+
+    /// `ending` is `stop` or `crash`. The replica `loses` that many of its newest records.
+    pub(super) fn restart(&mut self, replica: Replica, ending: &Operation, loses: u8) -> Result<(), Stop> {
+        let keepers = self.controller.keepers();
+        let is_last_keeper = keepers == [replica].into();
+        let is_impossible =
+            loses > 0 && (self.controller.by_majority || is_last_keeper && !self.controller.elects_uncleanly);
+        let Some(applied) = self.controller.applied.get_mut(&replica).filter(|_| !is_impossible) else { return Ok(()) };
+        applied.is_forgotten = true;
+        let keep = (loses > 0).then(|| (self.record.seen(replica).end() - i64::from(loses)).max(0));
+        for operation in [ending, &Operation::Start(Start { keep, ..Start::default() })] {
+            self.events.push(format!("{replica}: {}", phrases::operation(operation)));
+            self.request(replica, operation)?;
+        }
+        self.network.restart(replica);
+        let is_leader = self.controller.leader() == Some(replica);
+        if loses == 0 {
+            if keepers.contains(&replica) && self.record.has_protected() {
+                self.played.count(RESTARTED);
+            }
+            self.inspect(replica)?;
+            return if is_leader { self.elect(replica, &BTreeSet::new(), true) } else { Ok(()) };
+        }
+        self.played.count(POWER_LOSS);
+        if is_last_keeper {
+            // Nobody keeps the records until the replica has shown which it has left.
+            self.controller.term.as_mut().expect("there is a leader").isr.clear();
+            self.inspect(replica)?;
+            return self.elect_uncleanly(replica);
+        }
+        match keepers.into_iter().find(|other| *other != replica).filter(|_| is_leader) {
+            Some(successor) => self.elect(successor, &[replica].into(), false)?,
+            None => self.shrink(replica),
+        }
+        self.inspect(replica)
+    }
+}

@@ -1,0 +1,114 @@
+//! The random histories of replicas under faults. Users store seeds, so nothing here may change.
+
+use std::collections::BTreeSet;
+
+use super::history::{InFlight, Replica, Step};
+use crate::fuzz::dice::{Dice, Limits, rolls};
+use crate::targets::Feature;
+
+const LENGTHS: [usize; 4] = [15, 25, 25, LONGEST];
+const LONGEST: usize = 40;
+
+#[derive(Clone, Copy)]
+enum Kind {
+    Elect,
+    Learn,
+    Write,
+    Exchange,
+    Delay,
+    CatchUp,
+    InFlight,
+    Isr,
+    Restart,
+}
+
+/// What differs between histories. With an even mix, most faults would only keep the replicas from getting anywhere.
+struct Mix {
+    kinds: Vec<Kind>,
+    largest_batch: usize,
+    /// A history has either clean shutdowns or crashes.
+    crashes: bool,
+    loses_power: bool,
+}
+
+impl Mix {
+    fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> Self {
+        let restarts = if features.contains(&Feature::Restart) { [0, 0, 2, 4] } else { [0; 4] };
+        let weights = [
+            (Kind::Elect, dice.pick(&[1, 3, 5])),
+            (Kind::Learn, dice.pick(&[1, 4])),
+            (Kind::Write, dice.pick(&[4, 6])),
+            (Kind::Exchange, dice.pick(&[4, 10])),
+            (Kind::Delay, dice.pick(&[2, 5])),
+            (Kind::CatchUp, dice.pick(&[1, 4])),
+            (Kind::InFlight, dice.pick(&[1, 4])),
+            (Kind::Isr, dice.pick(&[0, 3])),
+            (Kind::Restart, dice.pick(&restarts)),
+        ];
+        Self {
+            kinds: weights.into_iter().flat_map(|(kind, weight)| std::iter::repeat_n(kind, weight)).collect(),
+            largest_batch: dice.pick(&[1, 1, 3]),
+            crashes: !dice.one_in(3),
+            loses_power: dice.one_in(2) && features.contains(&Feature::PowerLoss),
+        }
+    }
+}
+
+pub(super) fn history(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
+    let rolls = rolls(seed ^ (1 << 62), LONGEST + 1);
+    let mut limits = Limits::default();
+    let mut dice = limits.dice(&rolls[0]);
+    let length = dice.pick(&LENGTHS);
+    let mut leader = dice.pick(&Replica::ALL);
+    let mix = Mix::new(&mut dice, features);
+    let mut steps = vec![Step::elect(leader)];
+    steps.extend(Replica::ALL.into_iter().filter(|it| *it != leader).map(Step::Learn));
+    for roll in &rolls[1..=length] {
+        steps.extend(next(&mix, &mut leader, &mut limits.dice(roll)));
+    }
+    steps
+}
+
+fn next(mix: &Mix, leader: &mut Replica, dice: &mut Dice<'_>) -> Vec<Step> {
+    let any = dice.pick(&Replica::ALL);
+    let followers: Vec<_> = Replica::ALL.into_iter().filter(|it| it != leader).collect();
+    let follower = dice.pick(&followers);
+    let with = dice.one_in(6).then_some(any);
+    match dice.pick(&mix.kinds) {
+        Kind::Elect => {
+            *leader = any;
+            let without = BTreeSet::from_iter(dice.one_in(6).then_some(follower));
+            let learners =
+                Replica::ALL.into_iter().filter(|it| *it != any && dice.one_in(2)).map(Step::Learn).collect();
+            [vec![Step::Elect { leader: any, without, late: dice.one_in(8) }], learners].concat()
+        }
+        Kind::Learn => vec![Step::Learn(any)],
+        Kind::Write => vec![Step::Write { at: with, records: dice.pick(&[1, 2, 4][..mix.largest_batch]) }],
+        Kind::Exchange => vec![Step::Exchange { follower, with, delay: None, duplicate: dice.one_in(4) }],
+        Kind::Delay => {
+            vec![Step::Exchange { follower, with, delay: Some(dice.pick(&[follower, *leader])), duplicate: false }]
+        }
+        Kind::CatchUp => vec![Step::CatchUp(follower)],
+        Kind::InFlight => {
+            let message = InFlight { to: any, skip: dice.below(3) };
+            let (deliver, repeat) = (Step::Deliver(message), Step::Repeat(message));
+            vec![dice.pick(&[
+                deliver.clone(),
+                deliver,
+                repeat.clone(),
+                repeat,
+                Step::Drop(message),
+                Step::DeliverAll {},
+            ])]
+        }
+        Kind::Isr if dice.one_in(2) => vec![Step::CatchUp(follower), Step::Expand(follower)],
+        Kind::Isr => {
+            [Step::Shrink(follower)].into_iter().chain(dice.one_in(2).then_some(Step::Learn(*leader))).collect()
+        }
+        Kind::Restart if !mix.crashes => vec![Step::Restart(any), Step::Learn(any)],
+        Kind::Restart if mix.loses_power && dice.one_in(2) => {
+            vec![Step::PowerLoss { replica: any, loses: dice.pick(&[1, 1, 2, 5]) }, Step::Learn(any)]
+        }
+        Kind::Restart => vec![Step::Crash(any), Step::Learn(any)],
+    }
+}

@@ -1,0 +1,99 @@
+//! The steps of a history of replicas under faults, as a saved file has them.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+pub(super) use crate::fuzz::promises::replicas::Replica;
+
+/// Users keep their histories, so no step may change its meaning. docs/reference/promises.md describes each.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum Step {
+    /// Starts the next leader epoch. The election is unclean if the leader is not in the ISR.
+    Elect {
+        leader: Replica,
+        /// These followers leave the ISR.
+        #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+        without: BTreeSet<Replica>,
+        /// If true, not even the leader learns of a clean election yet.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        late: bool,
+    },
+    /// The replica gets the controller's current record.
+    Learn(Replica),
+    /// One batch goes to a replica that takes itself for the leader.
+    Write {
+        /// Default: the controller's leader.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<Replica>,
+        records: u8,
+    },
+    /// One request between a follower and a leader, and its response. Either may begin.
+    Exchange {
+        follower: Replica,
+        /// Default: the leader that the follower knows.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<Replica>,
+        /// The message to this replica stays in flight, and does not arrive.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        delay: Option<Replica>,
+        /// If true, a copy of each message stays in flight.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        duplicate: bool,
+    },
+    /// The follower and the leader learn the current record, and exchange messages until their logs are equal.
+    CatchUp(Replica),
+    /// A message arrives. The response to it stays in flight.
+    Deliver(InFlight),
+    /// Like `deliver`, but a copy of the message stays in flight too.
+    Repeat(InFlight),
+    Drop(InFlight),
+    /// Every message in flight arrives, the oldest first, and so do the responses.
+    DeliverAll {},
+    /// The controller removes a follower from the ISR. Nobody learns of that yet.
+    Shrink(Replica),
+    /// A follower that has the leader's epoch and its whole log joins the ISR. The leader learns of that at once.
+    Expand(Replica),
+    /// A clean shutdown and a start. A leader is then elected again, in a new epoch.
+    Restart(Replica),
+    /// The same, after a crash of the process.
+    Crash(Replica),
+    /// A crash in which the replica loses its newest records, and so leaves the ISR (KIP-966).
+    PowerLoss {
+        replica: Replica,
+        loses: u8,
+    },
+}
+
+/// One of the messages to a replica. The count starts at the oldest, and wraps around.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a map with `to` and `skip`")]
+pub(crate) struct InFlight {
+    pub(super) to: Replica,
+    #[serde(default)]
+    pub(super) skip: usize,
+}
+
+impl Step {
+    pub(super) fn elect(leader: Replica) -> Self {
+        Self::Elect { leader, without: BTreeSet::new(), late: false }
+    }
+
+    pub(super) const WRITE: Self = Self::Write { at: None, records: 1 };
+
+    pub(super) fn exchange(follower: Replica, delay: Option<Replica>) -> Self {
+        Self::Exchange { follower, with: None, delay, duplicate: false }
+    }
+
+    /// The same step without its options.
+    pub(super) fn plain(&self) -> Self {
+        match *self {
+            Self::Elect { leader, .. } => Self::elect(leader),
+            Self::Write { at, .. } => Self::Write { at, records: 1 },
+            Self::Exchange { follower, with, delay, .. } => Self::Exchange { follower, with, delay, duplicate: false },
+            Self::Repeat(message) => Self::Deliver(message),
+            ref other => other.clone(),
+        }
+    }
+}

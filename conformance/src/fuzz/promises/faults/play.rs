@@ -1,0 +1,331 @@
+//! One play of a history: the requests to the driver, and the judgement of each state that a replica shows.
+//!
+//! `controller` has the elections, the ISR and the restarts, and `network` the messages.
+
+use std::collections::BTreeSet;
+use std::num::NonZeroU16;
+
+use fencepost_fixtures::TraceId;
+use fencepost_fixtures::names::RecordName;
+use fencepost_fixtures::replication::{Acks, Answer, Configure, LogRecord, NoFields, Operation, Produce, Replication};
+use serde_json::{Value, json};
+
+use super::controller::Controller;
+use super::history::{Replica, Step};
+use super::network::Network;
+use super::record::{Record, Seen};
+use super::{ACKNOWLEDGED, CONVERGE, READABLE};
+use crate::assessment::situations::LOST_IN_RESTART;
+use crate::fuzz::promises::replicas::LOST_ACK;
+use crate::fuzz::promises::{End, INTERNAL_ERROR, Observed, Stage};
+use crate::protocols::replayable::Replayable as _;
+use crate::protocols::replication::phrases;
+use crate::replay::replayer::is_internal_error;
+use crate::targets::{Action, Answered, Fault, Feature, Input, Place, Ready, Reset, Target};
+
+/// The exchanges that a follower gets to catch up, besides two for each record and each election of the history.
+const SPARE_ROUNDS: usize = 20;
+
+/// The reason why a history ends early.
+pub(super) enum Stop {
+    /// A breach or a skipped restart has left the replicas' state unknown.
+    Over,
+    Fault(Fault),
+}
+
+/// A breach whose promise is not final yet, because a stale message may have caused it.
+pub(super) struct PendingBreach {
+    pub(super) promise: &'static str,
+    pub(super) harm: &'static str,
+    pub(super) bug: Option<&'static str>,
+    pub(super) message: String,
+    /// The events until then, the logs, and the messages in flight. Only the first breach of a harm has them.
+    pub(super) lines: Vec<String>,
+    /// True if a replica had received a message of another epoch by then.
+    pub(super) follows_stale_message: bool,
+}
+
+pub(super) struct Play<'a> {
+    target: Box<dyn Target<Replication> + 'a>,
+    id: TraceId,
+    configure: Configure,
+    features: &'a BTreeSet<Feature>,
+    pub(super) controller: Controller,
+    pub(super) network: Network,
+    pub(super) record: Record,
+    pub(super) rounds: usize,
+    written: usize,
+    /// One line for each thing that has happened.
+    pub(super) events: Vec<String>,
+    pub(super) played: Observed,
+    pending: Vec<PendingBreach>,
+}
+
+/// Plays the history, and then lets the logs converge. With `drops_stale`, no message crosses into another epoch.
+pub(super) fn play(
+    history: &[Step],
+    stage: &mut Stage<'_>,
+    drops_stale: bool,
+) -> Result<(Observed, Vec<PendingBreach>), Fault> {
+    let entries = history.iter().map(|step| match step {
+        Step::Write { records, .. } => usize::from(*records),
+        Step::Elect { .. } | Step::Restart(_) | Step::Crash(_) | Step::PowerLoss { .. } => 1,
+        _ => 0,
+    });
+    let rounds = SPARE_ROUNDS + 2 * entries.sum::<usize>();
+    let controller = Controller::new(stage);
+    let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": controller.elects_uncleanly});
+    let configure = serde_json::from_value(configure).expect("a valid configuration");
+    let configure =
+        Configure { convergence_rounds: NonZeroU16::new(rounds.try_into().unwrap_or(u16::MAX)), ..configure };
+    let id = "replication/faults/history".parse().expect("a valid id");
+    let mut target = stage.target.replication().ok_or_else(|| Fault::broken("the target has no replicas"))?;
+    if let Ready::Skipped(why) = target.reset(&Reset { trace: &id, configure: &configure, settings: stage.settings })? {
+        return Ok((Observed { end: End::Refused(why), ..Observed::default() }, Vec::new()));
+    }
+    let mut play = Play {
+        target,
+        id,
+        configure,
+        features: &stage.hello.features,
+        controller,
+        network: Network::new(drops_stale),
+        record: Record::default(),
+        rounds,
+        written: 0,
+        events: Vec::new(),
+        played: Observed::default(),
+        pending: Vec::new(),
+    };
+    let mut steps = history.iter();
+    match steps.try_for_each(|step| play.step(step)).and_then(|()| play.end_faults()) {
+        Ok(()) => {}
+        Err(Stop::Over) => (play.played.end, play.played.unjudged) = (End::Early, steps.len()),
+        Err(Stop::Fault(fault)) => return Err(fault),
+    }
+    Ok((play.played, play.pending))
+}
+
+impl Play<'_> {
+    fn step(&mut self, step: &Step) -> Result<(), Stop> {
+        match *step {
+            Step::Elect { leader, ref without, late } => self.elect(leader, without, late),
+            Step::Learn(replica) => self.learn(replica),
+            Step::Write { at, records } => self.write(at, records),
+            Step::Exchange { follower, with, delay, duplicate } => self.exchange(follower, with, delay, duplicate),
+            Step::CatchUp(follower) => self.catch_up(follower),
+            Step::Deliver(message) => self.deliver(message, false),
+            Step::Repeat(message) => self.deliver(message, true),
+            Step::Drop(message) => {
+                self.drop_message(message);
+                Ok(())
+            }
+            Step::DeliverAll {} => self.deliver_all(),
+            Step::Shrink(follower) => {
+                self.shrink(follower);
+                Ok(())
+            }
+            Step::Expand(follower) => self.expand(follower),
+            Step::Restart(replica) => self.restart(replica, &Operation::Stop(NoFields {}), 0),
+            Step::Crash(replica) => self.restart(replica, &Operation::Crash(NoFields {}), 0),
+            Step::PowerLoss { replica, loses } => self.restart(replica, &Operation::Crash(NoFields {}), loses),
+        }
+    }
+
+    /// The messages that are still in flight arrive last, when they can do the most harm.
+    fn end_faults(&mut self) -> Result<(), Stop> {
+        let Some(leader) = self.controller.leader() else { return Ok(()) };
+        self.events.push("the faults end".to_owned());
+        self.learn(leader)?;
+        // Raft's leader commits nothing until it has a record of its own epoch.
+        self.write(None, 1)?;
+        self.converge(leader)?;
+        self.deliver_all()?;
+        let logs = || self.controller.replicas.iter().map(|replica| &self.record.seen(*replica).log);
+        if logs().any(|log| *log != self.record.seen(leader).log) {
+            self.converge(leader)?;
+        }
+        self.played.count(CONVERGE);
+        Ok(())
+    }
+
+    fn converge(&mut self, leader: Replica) -> Result<(), Stop> {
+        let followers: Vec<_> = self.controller.replicas.iter().copied().filter(|it| *it != leader).collect();
+        followers.iter().try_for_each(|follower| self.catch_up(*follower))?;
+        let is_acknowledged = |play: &Self| play.record.seen(leader).high_watermark >= play.record.seen(leader).end();
+        if !self.exchange_until(&followers, is_acknowledged)? {
+            let message = format!("the high watermark of {leader} stays below records that every replica has");
+            self.breach(CONVERGE, "the leader never acknowledges a record", None, message);
+        }
+        Ok(())
+    }
+
+    fn write(&mut self, at: Option<Replica>, count: u8) -> Result<(), Stop> {
+        let Some(at) = at.or(self.controller.leader()).filter(|at| self.controller.leads(*at) && count > 0) else {
+            return Ok(());
+        };
+        let id = format!("w{}", self.written).parse().expect("a valid name");
+        let name = |number| format!("{at}{number}").to_lowercase().parse().expect("a valid name");
+        let records: Vec<RecordName> = (self.written..).take(count.into()).map(name).collect();
+        self.written += records.len();
+        let before = self.record.seen(at).clone();
+        let epoch = self.controller.epoch_of(at).expect("a leader has an epoch");
+        let appended = (before.end()..).zip(&records).map(|(offset, name)| LogRecord(offset, epoch, name.clone()));
+        let expected: Vec<_> = before.log.iter().cloned().chain(appended).collect();
+        self.perform(at, &Operation::Produce(Produce { id, records, acks: Acks::Leader }))?;
+        // A former leader may know from a message that it has been replaced.
+        if self.controller.is_current(at) && self.record.seen(at).log != expected {
+            let message = format!("after a write, the log of the leader {at} is not {}", phrases::log(&expected));
+            self.breach(CONVERGE, "the leader does not append a record", None, message);
+            return Err(Stop::Over);
+        }
+        Ok(())
+    }
+
+    /// Sends an operation whose response does not show the replica, and then judges that replica.
+    pub(super) fn perform(&mut self, at: Replica, operation: &Operation) -> Result<(), Stop> {
+        self.events.push(format!("{at}: {}", phrases::operation(operation)));
+        self.request(at, operation)?;
+        self.inspect(at)
+    }
+
+    pub(super) fn inspect(&mut self, at: Replica) -> Result<(), Stop> {
+        self.observe(at, &Operation::Inspect(NoFields {})).map(drop)
+    }
+
+    /// Sends an operation whose response shows the replica, and judges it. Returns the message that the replica sends.
+    pub(super) fn observe(&mut self, at: Replica, operation: &Operation) -> Result<Option<Value>, Stop> {
+        let answer = match self.request(at, operation)? {
+            Answered::Answer(answer) => answer,
+            // A replica may reject a message, and then has nothing to send.
+            Answered::Error(_) if !matches!(operation, Operation::Inspect(_)) => {
+                return self.inspect(at).map(|()| None);
+            }
+            _ => Answer::default(),
+        };
+        let (Some(log), Some(high_watermark)) = (answer.records, answer.high_watermark) else {
+            let message = format!("the response to `{}` needs `records` and `high_watermark`", operation.name());
+            return Err(Stop::Fault(Fault::broken(message)));
+        };
+        let seen = Seen { log, high_watermark };
+        if seen != *self.record.seen(at) {
+            self.events.push(format!("  {at} has {}", describe(&seen)));
+            self.record.note(at, seen);
+            self.judge_replica(at);
+        }
+        Ok(answer.message)
+    }
+
+    pub(super) fn request(&mut self, at: Replica, operation: &Operation) -> Result<Answered<Replication>, Stop> {
+        let answered = if let Some(feature) = Replication::operation_lacks(operation, &self.configure, self.features) {
+            Answered::Skipped(format!("it lacks the feature `{feature}`"))
+        } else {
+            self.played.operations += 1;
+            let (place, action) = (Place::step(self.played.operations), Action::Operation(operation));
+            let input =
+                Input { trace: &self.id, at: place, broker: Some(&at.name()), action, message: None, observe: false };
+            self.target.step(&input).map_err(Stop::Fault)?.answered
+        };
+        let name = operation.name();
+        match answered {
+            // A driver may declare `restart` for its log alone.
+            Answered::Skipped(why)
+                if matches!(operation, Operation::Stop(_) | Operation::Crash(_) | Operation::Start(_)) =>
+            {
+                self.played.skipped.insert(format!("`{name}`: {why}"));
+                Err(Stop::Over)
+            }
+            Answered::Skipped(why) => Err(Stop::Fault(Fault::skipped_required(name, &why))),
+            Answered::Error(ref error) if is_internal_error(&answered) => {
+                self.events.extend(error.lines().map(|line| format!("  {line}")));
+                self.breach(
+                    CONVERGE,
+                    INTERNAL_ERROR,
+                    None,
+                    format!("`{name}` fails at {at} with UNKNOWN_SERVER_ERROR"),
+                );
+                Err(Stop::Over)
+            }
+            answered => Ok(answered),
+        }
+    }
+
+    pub(super) fn judge_replica(&mut self, at: Replica) {
+        let (high_watermark, end) = (self.record.seen(at).high_watermark, self.record.seen(at).end());
+        if high_watermark > 0 {
+            self.played.count(READABLE);
+        }
+        if high_watermark > end {
+            let message = format!("the high watermark of {at} is {high_watermark}, but its log ends at {end}");
+            self.breach(READABLE, "a high watermark is above its log end", None, message);
+        }
+        if let Some(is_protected) = self.controller.acknowledges(at) {
+            self.record.acknowledge(at, is_protected);
+        } else if let Some(LogRecord(offset, _, name)) = self.record.uncommitted_read(at) {
+            let message =
+                format!("the high watermark of {at} covers {name} at offset {offset}, which no leader has committed");
+            self.breach(READABLE, "a follower's high watermark covers an uncommitted record", None, message);
+        }
+        if self.record.has_protected() {
+            self.played.count(ACKNOWLEDGED);
+        }
+        let Some((lacking, record)) = self.record.take_loss(&self.controller.keepers(), self.controller.by_majority)
+        else {
+            return;
+        };
+        let LogRecord(offset, _, name) = &record;
+        let acknowledged = format!("{name} at offset {offset}");
+        let (harm, bug, message) = match lacking {
+            Some(keeper) if keeper != at => {
+                let is_lost_ack = self.controller.has_missed_an_epoch(at) && self.record.has_had(keeper, &record);
+                let message =
+                    format!("{at} acknowledges {acknowledged}, although {keeper} lacks it and can be elected");
+                ("a record is acknowledged too early", is_lost_ack.then_some(LOST_ACK), message)
+            }
+            None if self.record.seen(at).log.contains(&record) => (
+                "a record is acknowledged too early",
+                None,
+                format!("{at} acknowledges {acknowledged}, which no other replica has"),
+            ),
+            _ if self.controller.epoch_of(at).is_none() => {
+                self.played.count(LOST_IN_RESTART);
+                (LOST_IN_RESTART, None, format!("in its restart, {at} removes the acknowledged record {acknowledged}"))
+            }
+            _ => (
+                "a replica removes an acknowledged record",
+                None,
+                format!("{at} removes the acknowledged record {acknowledged}"),
+            ),
+        };
+        self.breach(ACKNOWLEDGED, harm, bug, message);
+    }
+
+    pub(super) fn breach(
+        &mut self,
+        promise: &'static str,
+        harm: &'static str,
+        bug: Option<&'static str>,
+        message: String,
+    ) {
+        let is_first = self.pending.iter().all(|earlier| (earlier.harm, earlier.bug) != (harm, bug));
+        let lines = if is_first { self.describe() } else { Vec::new() };
+        let follows_stale_message = self.network.has_delivered_stale;
+        self.pending.push(PendingBreach { promise, harm, bug, message, lines, follows_stale_message });
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let mut lines = self.events.clone();
+        lines.push(String::new());
+        for &replica in &self.controller.replicas {
+            let role = self.controller.describe(replica);
+            lines.push(format!("{replica} ({role}): {}", describe(self.record.seen(replica))));
+        }
+        lines.extend(self.network.describe());
+        lines.push(String::new());
+        lines
+    }
+}
+
+fn describe(seen: &Seen) -> String {
+    format!("log {}, high watermark {}", phrases::log(&seen.log), seen.high_watermark)
+}

@@ -1,0 +1,94 @@
+//! The histories that every run plays before the random ones: each KIP's own scenario, and all short sequences of faults.
+
+use std::collections::BTreeSet;
+
+use super::history::Replica::{A, B, C};
+use super::history::{Replica, Step};
+use crate::targets::Feature;
+
+const WRITE: Step = Step::WRITE;
+
+fn exchange(follower: Replica) -> Step {
+    Step::exchange(follower, None)
+}
+
+fn delayed(follower: Replica, to: Replica) -> Step {
+    Step::exchange(follower, Some(to))
+}
+
+/// A leads epoch 0, and has acknowledged one record.
+fn start(rest: impl IntoIterator<Item = Step>) -> Vec<Step> {
+    [Step::elect(A), WRITE, Step::CatchUp(B), Step::CatchUp(C)].into_iter().chain(rest).collect()
+}
+
+/// A has acknowledged a second record. Both followers have it, but the responses with that high watermark are in flight.
+fn acknowledged() -> Vec<Step> {
+    start([WRITE, exchange(B), exchange(C), delayed(B, B), delayed(C, C)])
+}
+
+/// B has a second record, which C lacks. A message that says so is on its way to A, and one with the record to C.
+fn half_copied() -> Vec<Step> {
+    start([WRITE, exchange(B), delayed(B, A), delayed(C, C)])
+}
+
+/// C leads epoch 1 without B's second record, and its first message to B is in flight.
+fn diverged() -> Vec<Step> {
+    start([WRITE, exchange(B), delayed(B, A), Step::elect(C), WRITE, Step::Learn(B), delayed(B, B)])
+}
+
+/// The scenarios from the texts of KIP-101, KIP-279 and KIP-320, by name.
+pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<Step>)> {
+    use Step::{CatchUp, Crash, Learn, PowerLoss, Restart};
+    let (elect, deliver_all) = (Step::elect, || Step::DeliverAll {});
+    let mut all = vec![
+        ("kip-279-fast-elections", start([WRITE, elect(B), WRITE, elect(A), WRITE, elect(B), WRITE, CatchUp(A)])),
+        // B has missed the epoch in which its record was replaced.
+        (
+            "kip-320-zombie-follower",
+            start([WRITE, exchange(B), elect(C), WRITE, CatchUp(A), elect(A), WRITE, CatchUp(C)])
+                .into_iter()
+                .chain([exchange(B), exchange(B), exchange(B)])
+                .collect(),
+        ),
+        // B's message reaches A when A leads again, although B has removed that record in between.
+        (
+            "kip-320-late-request",
+            start([WRITE, exchange(B), delayed(B, A), elect(C), CatchUp(B), elect(A), CatchUp(C), deliver_all()]),
+        ),
+        // The message that makes B truncate arrives after B has become the leader.
+        ("kip-320-late-truncation", [diverged(), vec![elect(B), CatchUp(A), CatchUp(C), deliver_all()]].concat()),
+        // A record of epoch 0 reaches C after it has written its own.
+        ("kip-320-late-records", [half_copied(), vec![elect(C), WRITE, CatchUp(B), deliver_all(), WRITE]].concat()),
+        ("kip-320-late-high-watermark", [acknowledged(), vec![elect(B), Learn(C), deliver_all()]].concat()),
+    ];
+    if features.contains(&Feature::Restart) {
+        all.push(("kip-101-crash", [acknowledged(), vec![Crash(B), elect(B), CatchUp(A)]].concat()));
+        all.push(("kip-101-restart", [acknowledged(), vec![Restart(B), elect(B), CatchUp(A)]].concat()));
+    }
+    if features.contains(&Feature::Restart) && features.contains(&Feature::PowerLoss) {
+        let loss = PowerLoss { replica: B, loses: 1 };
+        all.push(("kip-101-power-loss", [acknowledged(), vec![loss, elect(B), WRITE, CatchUp(A)]].concat()));
+    }
+    all
+}
+
+/// Every sequence of up to `size` events, after each of three starts that have messages in flight.
+pub(super) fn short(size: usize, features: &BTreeSet<Feature>) -> Vec<Vec<Step>> {
+    let mut events = vec![WRITE, Step::DeliverAll {}];
+    events.extend(Replica::ALL.map(Step::elect));
+    events.extend(Replica::ALL.map(Step::CatchUp));
+    events.extend([Step::Shrink(B), Step::Shrink(C)]);
+    if features.contains(&Feature::Restart) {
+        events.extend(Replica::ALL.map(Step::Crash));
+    }
+    let mut all = Vec::new();
+    let mut longest = vec![acknowledged(), half_copied(), diverged()];
+    for _ in 0..size {
+        let extend = |history: &Vec<Step>| {
+            events.iter().map(|event| [&history[..], std::slice::from_ref(event)].concat()).collect::<Vec<_>>()
+        };
+        longest = longest.iter().flat_map(extend).collect();
+        all.extend(longest.iter().cloned());
+    }
+    all
+}

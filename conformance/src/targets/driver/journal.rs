@@ -1,0 +1,79 @@
+//! What all processes of one driver have done in a run: the lines that they got, the operations that they skipped, and
+//! the evidence that they still worked at their end.
+
+use std::fs::File;
+use std::io::{self, Write as _};
+use std::sync::{Mutex, OnceLock};
+
+use serde_json::Value;
+
+use crate::replay::runner::lock;
+use crate::targets::Fault;
+use crate::targets::implementation::Account;
+
+/// The first line of every conversation, and so of every transcript.
+pub(crate) const HELLO: &str = r#"{"cmd":"hello","protocol_version":0}"#;
+
+#[derive(Debug, Default)]
+pub(crate) struct Journal {
+    transcript: Option<Mutex<File>>,
+    /// The commands of the first test up to its first step, which has succeeded.
+    pub(super) control: OnceLock<Vec<String>>,
+    account: Mutex<Account>,
+}
+
+impl Journal {
+    /// Writes all commands to `file` as one conversation, which a single process can read.
+    pub(crate) fn with_transcript(mut file: File) -> io::Result<Self> {
+        writeln!(file, "{HELLO}")?;
+        Ok(Self { transcript: Some(Mutex::new(file)), ..Self::default() })
+    }
+
+    /// Takes the commands of a whole test, so that parallel processes do not mix theirs.
+    pub(super) fn transcribe(&self, commands: &[String]) {
+        let Some(file) = self.transcript.as_ref().filter(|_| !commands.is_empty()) else { return };
+        if let Err(error) = writeln!(lock(file), "{}", commands.join("\n")) {
+            self.note_fault(Fault::broken(format!("cannot write the transcript: {error}")));
+        }
+    }
+
+    pub(super) fn note_skipped(&self, command: &str) {
+        let command: Value = serde_json::from_str(command).expect("a command is JSON");
+        lock(&self.account).skipped.insert(operation_of(&command).to_owned());
+    }
+
+    /// Keeps the first fault, because every later process is likely to repeat it.
+    pub(super) fn note_fault(&self, fault: Fault) {
+        lock(&self.account).fault.get_or_insert(fault);
+    }
+
+    pub(super) fn account(&self) -> Account {
+        lock(&self.account).clone()
+    }
+}
+
+/// The name of a command's operation or function.
+fn operation_of(command: &Value) -> &str {
+    // A setup operation can wrap the operation, to name its broker.
+    let candidates = [&command["do"]["do"], &command["do"], &command["call"]];
+    let name = candidates.into_iter().find_map(|value| value.as_object()?.keys().next());
+    name.map_or(if command["cmd"] == "reset" { "reset" } else { "observe" }, String::as_str)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn a_skipped_command_is_named_by_its_operation() {
+        let journal = Journal::default();
+        journal.note_skipped(r#"{"cmd":"reset","configure":{}}"#);
+        journal.note_skipped(r#"{"cmd":"step","do":{"at":"A","do":{"crash":{}}}}"#);
+        journal.note_skipped(r#"{"cmd":"step","do":{"clock_ms":5}}"#);
+        journal.note_skipped(r#"{"cmd":"step","given":{},"call":{"validate_commit":{}}}"#);
+        let names = ["clock_ms", "crash", "reset", "validate_commit"].map(str::to_owned);
+        assert_eq!(journal.account().skipped, BTreeSet::from(names));
+    }
+}

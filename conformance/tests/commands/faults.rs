@@ -1,0 +1,81 @@
+//! The histories with restarts and a faulty network, on the example replica with one mistake each.
+
+use serde_json::Value;
+
+use crate::sandbox::{Sandbox, assert_contains};
+use crate::test_command::{COORDINATOR, REPLICAS, TEST};
+
+const DRIVER: &str = "--target 'python3 driver.py' --count 5";
+const TRUNCATES_AT_START: (&str, &str) = ("self.truncate(keep)", "self.truncate(min(keep, self.high_watermark))");
+const IGNORES_EPOCHS: (&str, &str) = ("if message[\"epoch\"] != self.epoch:", "if False:");
+const NO_NETWORK: (&str, &str) = ("\"network\", ", "");
+const NO_RESTART: (&str, &str) = ("\"restart\", \"power_loss\", ", "");
+
+fn changed(code: &str, changes: &[(&str, &str)]) -> Sandbox {
+    let sandbox = Sandbox::new();
+    let mut code = code.to_owned();
+    for (old, new) in changes {
+        assert_contains(&code, old);
+        code = code.replace(old, new);
+    }
+    sandbox.write("driver.py", &code);
+    sandbox
+}
+
+/// The results of KIP-101, KIP-279 and KIP-320.
+fn kips(sandbox: &Sandbox, options: &str, exit: i32) -> [String; 3] {
+    sandbox.run(&format!("{TEST} {DRIVER} {options} --json r.json"), exit);
+    let report: Value = serde_json::from_str(&sandbox.read("r.json")).unwrap();
+    ["KIP-101", "KIP-279", "KIP-320"].map(|name| {
+        let kip = report["kips"].as_array().unwrap().iter().find(|kip| kip["name"] == name).unwrap();
+        kip["result"].as_str().unwrap().to_owned()
+    })
+}
+
+#[test]
+fn a_kip_is_kept_only_if_the_run_had_its_fault() {
+    assert_eq!(kips(&changed(REPLICAS, &[]), "", 0), ["kept"; 3]);
+    let sandbox = changed(REPLICAS, &[NO_NETWORK, NO_RESTART, TRUNCATES_AT_START, IGNORES_EPOCHS]);
+    assert_eq!(kips(&sandbox, "", 0), ["not_tested", "kept", "not_tested"]);
+    assert_contains(&sandbox.run(&format!("{TEST} KIP-101 {DRIVER}"), 2), "with the feature `restart`");
+    assert_contains(&sandbox.run(&format!("{TEST} KIP-320 {DRIVER}"), 2), "with the feature `network`");
+}
+
+#[test]
+fn truncating_to_the_high_watermark_in_a_restart_breaks_kip_101() {
+    for changes in [&[TRUNCATES_AT_START][..], &[TRUNCATES_AT_START, NO_NETWORK]] {
+        let sandbox = changed(REPLICAS, changes);
+        assert_eq!(kips(&sandbox, "--out saved", 1)[0], "broken");
+        sandbox.run(&format!("{TEST} saved --saved-only --target 'python3 driver.py'"), 1);
+        sandbox.write("right.py", REPLICAS);
+        sandbox.run(&format!("{TEST} saved --saved-only --target 'python3 right.py'"), 0);
+    }
+}
+
+#[test]
+fn acting_on_a_stale_message_breaks_kip_320() {
+    let sandbox = changed(REPLICAS, &[IGNORES_EPOCHS]);
+    assert_eq!(kips(&sandbox, "--expect known.yaml --update-expect", 3)[2], "broken");
+    assert!(!sandbox.read("known.yaml").contains("lost-ack"));
+    sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "We lack KIP-320."));
+    sandbox.run(&format!("{TEST} {DRIVER} --expect known.yaml"), 0);
+}
+
+#[test]
+fn a_commit_without_an_epoch_must_not_overwrite_an_owners_offset() {
+    let start = "    def commit(self, request: Json) -> Json:\n";
+    let stores = "self.offsets |= request['offsets']; return {'committed': list(request['offsets'])}\n";
+    let always = format!("{start}        if request['epoch'] < 0: {stores}");
+    let report = changed(COORDINATOR, &[(start, &always)]).run(&format!("{TEST} {DRIVER}"), 1);
+    assert_contains(&report, "an administrator's commit without an epoch is accepted");
+    let if_empty = format!("{start}        if request['epoch'] < 0 and not self.members: {stores}");
+    changed(COORDINATOR, &[(start, &if_empty)]).run(&format!("{TEST} {DRIVER}"), 0);
+}
+
+#[test]
+fn an_empty_group_must_survive_a_fail_over() {
+    let declares = ("\"fetch\")", "\"fetch\", \"fail_over\")");
+    let forgets = "    def fail_over(self, _):\n        self.epoch *= bool(self.members)\n\n    def leave(";
+    let report = changed(COORDINATOR, &[declares, ("    def leave(", forgets)]).run(&format!("{TEST} {DRIVER}"), 1);
+    assert_contains(&report, "former-owner-refused-empty-group.yaml");
+}

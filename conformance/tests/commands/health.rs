@@ -1,0 +1,68 @@
+//! A run judges its own health, and a driver's author can see what happened.
+
+use crate::sandbox::{Sandbox, assert_contains};
+use crate::test_command::{COORDINATOR, LOG, REPLICAS, TEST};
+
+const FAILING_DRIVER: &str = include_str!("../data/failing_driver.py");
+
+/// The law: if a driver skips, throws or stops from some step on, the run never exits with 0.
+fn assert_no_failing_driver_passes(code: &str, seeds: std::ops::Range<u32>) {
+    let sandbox = Sandbox::new();
+    sandbox.write("driver.py", code);
+    sandbox.write("failing.py", FAILING_DRIVER);
+    sandbox.run(&format!("{TEST} --count 5 --target 'python3 driver.py' --transcript lines"), 0);
+    let steps = sandbox.read("lines").matches("\"cmd\":\"step\"").count();
+    let random_steps = seeds.map(|seed| 1 + crc32c::crc32c(&seed.to_be_bytes()) as usize % steps);
+    for step in random_steps.chain([steps]) {
+        for mode in ["skips", "throws", "stops"] {
+            let line = format!("{TEST} --count 5 --target 'python3 failing.py {mode} {step} python3 driver.py'");
+            let exit = sandbox.command(&line).output().unwrap().status.code();
+            assert!(matches!(exit, Some(1 | 2)), "a driver that {mode} from step {step} of {steps} on: {exit:?}");
+        }
+    }
+}
+
+#[test]
+fn a_coordinator_that_stops_working_never_passes() {
+    assert_no_failing_driver_passes(COORDINATOR, 0..1);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn no_example_that_stops_working_passes() {
+    for code in [COORDINATOR, REPLICAS, LOG] {
+        assert_no_failing_driver_passes(code, 2..6);
+    }
+}
+
+#[test]
+fn an_exception_is_no_refusal() {
+    let sandbox = Sandbox::new();
+    sandbox.write("driver.py", &COORDINATOR.replace("STALE_MEMBER_EPOCH", "UNKNOWN_SERVER_ERROR"));
+    let report = sandbox.run(&format!("{TEST} --count 1 --target 'python3 driver.py'"), 1);
+    assert_contains(&report, "FAIL fencing/promise/former-owner-refused");
+}
+
+#[test]
+fn a_transcript_makes_the_driver_repeat_its_responses() {
+    let sandbox = Sandbox::new();
+    sandbox.write("driver.py", COORDINATOR);
+    sandbox.write("tee.sh", "python3 driver.py | tee responses");
+    sandbox.run(&format!("{TEST} --count 1 --target 'sh tee.sh' --transcript lines"), 0);
+    assert!(sandbox.read("responses").lines().count() > 100);
+    assert_eq!(sandbox.run("python3 driver.py < lines", 0), sandbox.read("responses"));
+}
+
+#[test]
+fn a_drivers_standard_error_reaches_only_ours() {
+    let sandbox = Sandbox::new();
+    sandbox
+        .write("driver.py", &COORDINATOR.replace("def leave(", "def leave(self, _): sys.exit('hunter2')\n    def x("));
+    let reports = "--json r.json --junit r.xml --markdown r.md";
+    sandbox.run(&format!("{TEST} --count 1 --target 'python3 driver.py' {reports} >out 2>errors"), 2);
+    assert_contains(&sandbox.read("errors"), "hunter2");
+    for file in ["out", "r.json", "r.xml", "r.md"] {
+        assert_contains(&sandbox.read(file), "the driver exited");
+        assert!(!sandbox.read(file).contains("hunter2"), "{file}");
+    }
+}
