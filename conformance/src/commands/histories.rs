@@ -8,7 +8,7 @@ use fencepost_fixtures::Protocol;
 
 use crate::assessment::promises::BugTest;
 use crate::bootstrap::Cluster;
-use crate::fuzz::promises::{Address, Excuses, Mode, Progress, Stage};
+use crate::judges::{Address, Excuses, Mode, Progress, Stage};
 use crate::replay::design::TargetDesign;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};

@@ -38,7 +38,7 @@ use crate::assessment::promises::Judged;
 use crate::assessment::{Assessment, Requirements, Tested};
 use crate::bootstrap::Cluster;
 use crate::fuzz::campaign::{COMPARISONS, LOG_PROMISES};
-use crate::fuzz::promises::{Mode, Output};
+use crate::judges::{Mode, Output};
 use crate::replay::bugs::is_exported;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;

@@ -8,8 +8,8 @@ use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Document, Fixture, TraceId};
 
 use crate::assessment::Requirements;
-use crate::fuzz::promises::Mode;
-use crate::fuzz::promises::file::{Saved, is_history};
+use crate::judges::Mode;
+use crate::judges::file::{Saved, is_history};
 use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces, similar_name};
 use crate::replay::selection::{names_built_in_traces, select};
 

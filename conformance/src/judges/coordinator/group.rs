@@ -13,7 +13,7 @@ use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topic
 use super::members::Member;
 use super::offsets::{Inputs, Offsets};
 use super::{MEMBER_STAYS, OWNER_ACCEPTED, STORED};
-use crate::fuzz::promises::{Address, End, Excuses, INTERNAL_ERROR, Observed, Stage};
+use crate::judges::{Address, End, Excuses, INTERNAL_ERROR, Observed, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::replayable::Replayable as _;
 use crate::replay::replayer::is_internal_error;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-pub(super) use crate::fuzz::promises::replicas::Replica;
+pub(super) use crate::judges::replicas::Replica;
 
 /// Users keep their histories, so no step may change its meaning. docs/reference/promises.md describes each.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

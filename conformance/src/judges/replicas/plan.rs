@@ -9,7 +9,7 @@ use serde_json::json;
 use super::history::{Replica, Step};
 use super::partition::{Ceiling, Partition};
 use super::{CATCHES_UP, COMMITTED, COMMON, DIVERGENT, MAJORITY, RESTARTED, THIRD, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
-use crate::fuzz::promises::Stage;
+use crate::judges::Stage;
 use crate::protocols::replication::watermarks::common_end;
 
 /// The requests that a follower may send, besides two for each record and each election of the history.

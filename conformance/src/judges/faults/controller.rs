@@ -11,8 +11,8 @@ use fencepost_fixtures::replication::{Follow, Operation, Start};
 use super::history::Replica;
 use super::play::{Play, Stop};
 use crate::assessment::situations::{COMMITTED, ISR_EXPANDED, ISR_SHRUNK, POWER_LOSS, RESTARTED};
-use crate::fuzz::promises::Stage;
-use crate::fuzz::promises::replicas::{MAJORITY, THIRD};
+use crate::judges::Stage;
+use crate::judges::replicas::{MAJORITY, THIRD};
 use crate::protocols::replication::phrases;
 
 /// A partition record.
