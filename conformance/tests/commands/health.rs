@@ -47,10 +47,11 @@ fn an_exception_is_no_refusal() {
 fn a_transcript_makes_the_driver_repeat_its_responses() {
     let sandbox = Sandbox::new();
     sandbox.write("driver.py", COORDINATOR);
-    sandbox.write("tee.sh", "python3 driver.py | tee responses");
+    sandbox.write("tee.sh", "python3 driver.py | tee -a responses");
     sandbox.run(&format!("{TEST} --count 1 --target 'sh tee.sh' --transcript lines"), 0);
     assert!(sandbox.read("responses").lines().count() > 100);
-    assert_eq!(sandbox.run("python3 driver.py < lines", 0), sandbox.read("responses"));
+    // The run starts the driver several times, but the transcript greets it only once.
+    assert_eq!(sandbox.run("python3 driver.py < lines | grep -v hello", 0), sandbox.run("grep -v hello responses", 0));
 }
 
 #[test]

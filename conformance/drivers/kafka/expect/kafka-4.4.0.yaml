@@ -746,6 +746,8 @@
 - trace: replication/controller/model/finding/offline-replica-joins-twin
   step: '5'
   message: 'answer: expected error INELIGIBLE_REPLICA, got error NEW_LEADER_ELECTED'
+  harms:
+    the result of control is wrong: 5=dccc6153
   reason: Kafka lacks our fix (docs/findings/offline-replica-joins.md)
 - trace: replication/tiering/finding-bootstrap-drops-producers-repaired
   step: '1'

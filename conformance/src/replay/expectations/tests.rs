@@ -111,7 +111,7 @@ fn a_wildcard_may_match_at_most_20_traces() {
 }
 
 #[test]
-fn an_updated_list_keeps_reasons_and_asks_for_the_missing_ones() {
+fn an_updated_list_asks_for_the_reason_of_each_new_or_changed_entry() {
     let results = [
         result("fencing/late-commit", failed(Place::step(6), "committed t-1")),
         result("fencing/new", failed(Place::step(2), "committed t-0")),
@@ -120,11 +120,11 @@ fn an_updated_list_keeps_reasons_and_asks_for_the_missing_ones() {
     let results: Vec<&TraceResult> = results.iter().collect();
     let updated = list(LIST).with_entries_for(&results, false);
     assert_eq!(updated.entries().count(), 2);
-    let kept = updated.index().get(&results[0].id).expect("it fails");
-    assert_eq!((kept.step.as_str(), kept.reason.as_str()), ("6", "The fast path does not look at ownership."));
+    let changed = updated.index().get(&results[0].id).expect("it fails");
+    assert_eq!(changed.step, "6");
     let checked = updated.check(&results, false);
     assert_eq!(checked.listed.len(), 2);
-    assert_eq!(checked.stale, ["kafka.yaml: fencing/new: no reason is given"]);
+    assert_eq!(checked.stale, ["late-commit", "new"].map(|id| format!("kafka.yaml: fencing/{id}: no reason is given")));
 }
 
 #[test]
@@ -159,8 +159,8 @@ fn an_update_keeps_the_comments_of_changed_and_removed_entries() {
     let text = "# head\n- trace: fencing/a # one\n  step: 1\n  # two\n  message: m\n  reason: 'bug #1' # three\n# tail";
     assert_eq!(rewritten(text, &[result("fencing/a", Verdict::Passed)]), "# head\n# one\n# two\n# three\n# tail\n");
     let changed = rewritten(text, &[result("fencing/a", failed(Place::step(2), "x"))]);
-    assert!(changed.starts_with("# head\n# one\n# two\n# three\n- trace: fencing/a\n  step: '2'\n"), "{changed}");
-    assert!(changed.ends_with("reason: 'bug #1'\n# tail\n"), "{changed}");
+    assert!(changed.starts_with("# head\n# one\n# two\n# three\n# tail\n- trace: fencing/a\n"), "{changed}");
+    assert!(changed.ends_with("reason: not explained yet\n"), "{changed}");
 }
 
 #[test]
