@@ -571,6 +571,7 @@ class ExitsAfterItsOwnError(Member):
     def commit_on_revoke(self, partitions: set[int]) -> None:
         if partitions:
             wire.commit(self.port(), self.id, self.epoch + 7, self.stored)
+            print("error the commit failed", flush=True)
             sys.exit(1)
 
 
