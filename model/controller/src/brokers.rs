@@ -227,6 +227,12 @@ impl Brokers {
     fn step(&mut self, setting: &Setting, cause: Step, handle: impl FnOnce(&mut Self, &mut Output)) -> Labels {
         let (before, mut out) = (*self, Output::default());
         handle(self, &mut out);
+        for (old, new) in before.all.iter().zip(&self.all) {
+            let kept_leading = old.leader.is_some() && new.leader.is_some() && old.leader_epoch == new.leader_epoch;
+            if let Some((old, new)) = old.log.zip(new.log).filter(|_| kept_leading) {
+                assert!(old.high_watermark <= new.high_watermark, "a leader's high watermark never falls");
+            }
+        }
         #[cfg(test)]
         corruption::apply(&before, &cause, &mut out, self);
         monitor::observe_brokers(&setting.bounds, &before, cause, &out, self);

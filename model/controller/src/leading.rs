@@ -147,10 +147,11 @@ impl Brokers {
         log.high_watermark = end;
         let (matched, acknowledged) = (std::mem::take(&mut leader.matched), std::mem::take(&mut leader.waiting));
         out.acks = out.acks | acknowledged;
-        // The waiting fetches return with the new high watermark.
+        // The waiting fetches return with the new high watermark. A replica can have moved on under a later leader, and
+        // then has a higher one already.
         for follower in matched.iter() {
             if let Some(log) = &mut self.at(follower).log {
-                log.high_watermark = end.min(log.records.len()).max(log.start);
+                log.high_watermark = end.min(log.records.len()).max(log.start).max(log.high_watermark);
             }
         }
         note_acknowledgement(&mut out.labels, acknowledged, self.broker(id).min_isr, &self.latest);

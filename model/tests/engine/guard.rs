@@ -166,3 +166,10 @@ fn an_expected_cause_must_exist_and_belong_to_a_failure() {
         expect(&folder, "check --config q.yaml", code, &[words]);
     }
 }
+
+/// The deposed leader commits the first write after its follower has become the leader and has committed the second.
+#[test]
+fn a_deposed_leader_does_not_lower_the_high_watermark_of_its_successor() {
+    let bounds = "brokers=3:min_isr=1:writes=2:late=A,B,C:reassignments=1:resizes=true";
+    expect(&Folder::new(), &format!("check controller/fixed/general:{bounds}"), 0, &["No violation"]);
+}
