@@ -14,7 +14,7 @@ pub(crate) struct Diagnosis {
     pub(crate) kips: Vec<KipResult>,
 }
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, schemars::JsonSchema)]
 pub(crate) struct BugResult {
     pub(crate) name: &'static str,
     pub(crate) result: Presence,
@@ -24,7 +24,7 @@ pub(crate) struct BugResult {
     pub(crate) traces: Vec<TraceId>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, schemars::JsonSchema)]
 pub(crate) struct KipResult {
     pub(crate) name: &'static str,
     pub(crate) result: KipStatus,
@@ -61,7 +61,7 @@ pub(crate) enum Weight {
     Nothing,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, schemars::JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum KipStatus {
     Kept,

@@ -15,7 +15,7 @@ use crate::replay::result::{Source, TraceResult};
 use crate::replay::verdict::{Failure, Verdict};
 use crate::targets::Fault;
 
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug, Serialize, schemars::JsonSchema)]
 pub(crate) struct Promise {
     /// The name in reports, in saved histories and for `--allow`.
     pub(crate) name: &'static str,
@@ -36,7 +36,7 @@ impl Promise {
     }
 }
 
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, Serialize, schemars::JsonSchema)]
 pub(crate) struct Breach {
     /// What went wrong, as a clause.
     pub(crate) message: String,
@@ -52,7 +52,7 @@ pub(crate) struct Breach {
     pub(crate) saved: Option<String>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, schemars::JsonSchema)]
 pub(crate) struct PromiseResult {
     #[serde(flatten)]
     pub(crate) promise: Promise,
@@ -85,7 +85,7 @@ pub(crate) struct BugTest {
 }
 
 /// The results of one judge's random histories, or of one saved history.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, schemars::JsonSchema)]
 pub(crate) struct Judged {
     pub(crate) protocol: Protocol,
     /// The path of the saved history.

@@ -10,7 +10,7 @@ use fencepost_fixtures::trace::{Behaviour, Function, Step, Vocabulary};
 use crate::targets::{Feature, Reply, Unseen};
 
 /// A mismatch between a trace and a target, formatted for reports.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
 pub struct Difference {
     /// The name of the part that differs, such as `answer` or `state of b`.
     pub part: String,

@@ -107,7 +107,7 @@ impl Run {
 }
 
 /// The number of results with each verdict: `planned` = `passed` + `failed` + `inconclusive` + `not_run`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
 pub(crate) struct Totals {
     pub(crate) planned: usize,
     pub(crate) passed: usize,

@@ -14,7 +14,7 @@ use crate::protocols::replayable::Difference;
 use crate::targets::{Fault, Place, Unseen};
 
 /// The number of expectations of each kind.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, schemars::JsonSchema)]
 pub struct Counts {
     /// Steps. A step's response, sent messages and completed requests count as one.
     pub answers: usize,
@@ -252,7 +252,7 @@ impl From<Failure> for Verdict {
 }
 
 /// A step before the failure, at which the target matched the trace.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, schemars::JsonSchema)]
 pub struct PastStep {
     /// The step's number, from 1.
     pub step: usize,
