@@ -19,7 +19,8 @@ class Replica:
         self.snapshots: list[Json] = []
 
     def apply(self, record: Json) -> None:
-        self.leader, self.epoch = record["leader"], record["leader_epoch"]
+        self.leader = record["leader"]
+        self.epoch = record["leader_epoch"]
         self.positions = {member: 0 for member in record["isr"] if member != record["leader"]}
 
     def append(self, ids: list[str]) -> None:

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use fencepost_bugs::Bug;
-use fencepost_fixtures::{Protocol, TraceId};
+use fencepost_fixtures::{Document, Protocol, TraceId};
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
 use super::parts::{missing_fault, untested};
@@ -120,6 +120,8 @@ impl Request<'_> {
         observed: &[Observed<'_>],
         judged: &[Judged],
     ) -> Vec<KipResult> {
+        let has_replication = observed.iter().any(|it| matches!(it.written, Document::Replication(_)))
+            || judged.iter().any(|it| it.protocol == Protocol::Replication);
         let judge = |(name, promise): (&'static str, Option<Promise>)| {
             let own = Bug::among(fixes(), name);
             let known = |fix: &Bug| named.iter().find(|bug| bug.name == fix.name).cloned();
@@ -139,7 +141,7 @@ impl Request<'_> {
             let untested = untested(name, self.view, observed, judged);
             // A KIP that no test has touched has its own advice, unless the target's replicas could show it.
             let applies = !result.is_untouched() || self.view.hello.features.contains(&Feature::Convergence);
-            let missing = missing_fault(&untested, self.view).filter(|_| applies);
+            let missing = if applies && has_replication { missing_fault(&untested, self.view) } else { None };
             Some(result.requiring_its_fault(missing).without(|| untested))
         };
         KIPS.into_iter().filter_map(judge).collect()

@@ -48,9 +48,9 @@ fn group() -> String {
     COORDINATOR.replace("\ndef step(", TRANSACTIONS)
 }
 
-/// Only the leader has a high watermark, so no follower gives its mistake away.
+/// Only the leader has a high watermark, so no follower gives its mistake away. A network would show every one.
 fn replicas() -> String {
-    REPLICAS.replace("\"high_watermark\": self.high_watermark", "\"high_watermark\": 0")
+    REPLICAS.replace("\"network\", ", "").replace("\"high_watermark\": self.high_watermark", "\"high_watermark\": 0")
 }
 
 /// Commits what one follower has, once that includes a record of the leader's own epoch.
