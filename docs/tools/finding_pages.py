@@ -13,7 +13,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
-from statistics import mode
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -110,9 +109,19 @@ def as_range(releases: set[str], others: set[str]) -> str:
     return in_order(releases)
 
 
-def usual_search(catalogue: Catalogue) -> str:
-    """Return the date of most searches upstream. The index states it for the pages whose search found nothing."""
-    return str(mode(finding.keys["searched"] for finding in catalogue.values()))
+def last_read() -> str:
+    """Return the date up to which Kafka's history was compared with the findings."""
+    history = (ROOT / "fixtures/bugs/history.yaml").read_text(encoding="utf-8")
+    return str(re.findall(r"(?m)^last_read: .*date: '([\d-]+)'", history)[0])
+
+
+def change_line(change: dict[str, Any]) -> str:
+    state = f"merged into {change['merged_into']}" if "merged_into" in change else "open"
+    evidence = "Our test passes with it." if change.get("was_run") else "We have only read it."
+    link = f"[pull request {change['pull_request']}](https://github.com/apache/kafka/pull/{change['pull_request']})"
+    cost = f"**It adds a loss.** {change['cost']}" if "cost" in change else None
+    sentences = [f"{', '.join(change['tickets'])}; {link} is {state}.", evidence, change.get("leaves"), cost]
+    return f"**Reported as:** {' '.join(filter(None, sentences))}"
 
 
 def kind_line(finding: Finding, catalogue: Catalogue) -> str:
@@ -172,10 +181,9 @@ def head(finding: Finding, catalogue: Catalogue) -> str:
     """Return the first list of a page. A section has no impact and no commands, which its page gives."""
     keys = finding.keys
     lines = [kind_line(finding, catalogue)]
-    if (keys["searched"], keys["upstream"]) != (usual_search(catalogue), "No report found."):
-        lines.append(f"**Upstream ({keys['searched']}):** {keys['upstream']}")
-    if "jira" in keys:
-        lines.append(f"**Reported as:** {keys['jira']}")
+    lines += map(change_line, keys.get("changes", []))
+    if "upstream" in keys:
+        lines.append(f"**Upstream:** {keys['upstream']}")
     if "fixed_in" in keys:
         lines.append(f"**Fixed in:** {', '.join(keys['fixed_in'])}")
     lines += [releases_line(finding), workaround_line(finding, catalogue)]
@@ -215,6 +223,7 @@ def table(catalogue: Catalogue) -> str:
         harm = "loss by early expiry" if keys.get("early_expiry") else keys["harm"]
         harm += f", {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
         harm += f"; fixed in {', '.join(keys['fixed_in'])}" if "fixed_in" in keys else ""
+        harm += "".join(f"; {change['tickets'][0]}" for change in keys.get("changes", []))
         rows.append(f"| {first.link(first.title)}{also} | {harm} |")
     return "\n".join([*rows, "", f"Minor, by design, or improvements: {', '.join(lesser)}.", ""])
 
@@ -227,7 +236,7 @@ def filing_list(catalogue: Catalogue) -> str:
     """Return the first reports, in the order of the table."""
     reports: dict[str, list[str]] = {}
     for findings in bugs(catalogue):
-        if findings[0].keys.keys() & {"jira", "fixed_in"}:
+        if findings[0].keys.keys() & {"changes", "fixed_in"}:
             continue
         links = [one.link() + (" (**private first**)" if one.keys.get("private") else "") for one in findings]
         reports.setdefault(findings[0].keys.get("filed_with", findings[0].name), []).extend(links)
@@ -249,6 +258,16 @@ def figures(catalogue: Catalogue) -> str:
     )
 
 
+def upstream_figures(catalogue: Catalogue) -> str:
+    changes = [change for finding in catalogue.values() for change in finding.keys.get("changes", [])]
+    merged = [change for change in changes if "merged_into" in change]
+    run = sum(bool(change.get("was_run")) for change in changes)
+    return (
+        f"Kafka's developers have also found {len(changes)} of our findings, wholly or in part. They have merged fixes for "
+        f"{len(merged)}, and we have run our tests against their changes for {run}."
+    )
+
+
 def passages(catalogue: Catalogue) -> Iterator[tuple[Path, str, str, str]]:
     """Yield each passage's file, a description and a pattern of its place, and its text. The pattern's group stays."""
     for finding in catalogue.values():
@@ -260,11 +279,13 @@ def passages(catalogue: Catalogue) -> Iterator[tuple[Path, str, str, str]]:
             yield finding.page, "a title and an empty line", rf"(\A# ).+\n\n{HEAD}", f"{finding.title}\n\n{text}"
     place = r"(^)\| Finding \|.*\n(?:\|.*\n)+(?:\nMinor, .*\n)?"
     yield PAGES / "README.md", "a table of findings", place, table(catalogue)
-    yield PAGES / "README.md", "the date of the search", r"(Jira's mail on )[\d-]+", usual_search(catalogue)
+    yield PAGES / "README.md", "the date of the survey", r"(pull requests up to )[\d-]+", last_read()
     for heading, text in (("First, in private", private_list(catalogue)), ("Then, in Jira", filing_list(catalogue))):
         place = rf"(^## {heading}\n\n(?:.+\n)+\n)(?:(?:(?:-|\d+\.) .+\n)+\n)?"
         yield PAGES / "filing.md", f"`## {heading}` and a paragraph", place, text
     yield ROOT / "README.md", "a line that starts with `We count`", r"(^)We count .+", figures(catalogue)
+    place = r"(^)Kafka's developers have also .+"
+    yield ROOT / "README.md", "a line about Kafka's developers", place, upstream_figures(catalogue)
 
 
 def main() -> int:

@@ -27,12 +27,16 @@ def findings() -> dict[str, dict[str, Any]]:
     return dict(sorted(files.items(), key=lambda item: (item[1]["rank"], item[0])))
 
 
+def tickets(keys: dict[str, Any]) -> list[str]:
+    return [ticket for change in keys.get("changes", []) for ticket in change["tickets"]]
+
+
 def answer(query: str, wanted: str = "") -> list[str]:
     known = findings()
     if query == "names":
         return list(known)
     if query == "name":
-        ids = {name: (name, keys.get("alias", name), keys.get("jira", name)) for name, keys in known.items()}
+        ids = {name: (name, keys.get("alias", name), *tickets(keys)) for name, keys in known.items()}
         named = [name for name in known if wanted.lower() in map(str.lower, ids[name])]
         return named or answer("demo", wanted)
     if query == "reproduce":

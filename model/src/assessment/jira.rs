@@ -7,6 +7,7 @@ use fencepost_bugs::Harm;
 use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Kind;
 use fencepost_bugs::history::release_table;
+use fencepost_bugs::history::release_table;
 
 use crate::bugs::{DemoResult, Presence, in_words, lines, runs};
 use crate::render::bug::{same_cause, seen, tested};
@@ -57,7 +58,10 @@ pub(crate) fn report(finding: &'static Bug) -> String {
     section("Proposed fix", fix(finding));
     section("Workaround", vec![workaround(finding)]);
     let _ = writeln!(out, "\nTest\n{}", test(finding));
-    let _ = writeln!(out, "\nEarlier reports, as of {}: {}", finding.searched, escaped(finding.upstream));
+    let at_apache = finding.at_apache();
+    if !at_apache.is_empty() {
+        let _ = writeln!(out, "\nEarlier reports, as of {}: {}", release_table().last_read.date, escaped(&at_apache));
+    }
     out
 }
 

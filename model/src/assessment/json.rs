@@ -1,5 +1,6 @@
 //! The report of `findings --json`. `docs/reference/reports.md` describes its keys.
 
+use fencepost_bugs::history::release_table;
 use fencepost_bugs::{Bug, Status};
 use serde_json::{Value, json};
 
@@ -114,6 +115,7 @@ fn finding(finding: &Bug) -> Value {
         "workaround_sets_up": finding.workaround_sets_up, "symptom": finding.actual, "symptoms": finding.symptoms,
         "kind": finding.kind, "likelihood": finding.likelihood, "takes": finding.takes,
         "root_cause": finding.root_cause, "same_cause_as": finding.same_cause_as,
-        "upstream": finding.upstream, "searched": finding.searched, "jira": finding.jira, "fixed_in": finding.fixed_in.iter().map(ToString::to_string).collect::<Value>(),
+        "upstream": finding.at_apache(), "searched": release_table().last_read.date, "jira": finding.tickets().next(),
+        "changes": finding.changes, "fixed_in": finding.fixed_in.iter().map(ToString::to_string).collect::<Value>(),
     })
 }

@@ -177,6 +177,12 @@ impl Assessment {
             };
             let by_bounds = bug.status == Status::Finding && given.lacks_bounds_of(bug);
             let presence = match presence {
+                Presence::Present(_) | Presence::Absent(_, Some(_))
+                    if let Some(last) = release.unseen_after()
+                        && returns.met.is_empty() =>
+                {
+                    Presence::Unknown(format!("fencepost knows no patch of its line after {last}"))
+                }
                 Presence::Absent(..) if is_in_early_coordinator(bug, release, &given.settings) => {
                     Presence::Unknown("you use the early access of the new group coordinator".to_owned())
                 }

@@ -54,14 +54,7 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
 #[test]
 fn the_catalogue_is_complete_and_its_names_exist() {
     for finding @ Bug { name, .. } in Bug::findings() {
-        let texts = [
-            finding.root_cause,
-            finding.upstream,
-            finding.searched,
-            finding.component,
-            finding.expected,
-            finding.actual,
-        ];
+        let texts = [finding.root_cause, finding.component, finding.expected, finding.actual];
         assert!(
             texts.iter().all(|text| !text.is_empty()) && !finding.takes.is_empty() && finding.steps.len() >= 3,
             "{name}"

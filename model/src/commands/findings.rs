@@ -93,12 +93,11 @@ impl Arguments {
         }
         let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
         let read = || {
-            let (named, mut given) = (self.releases()?, self.given(registry)?);
-            Ok::<_, CliError>((
-                given.choose_releases(named).map_err(CliError::Invalid)?,
-                given,
-                self.matches(registry)?,
-            ))
+            let named = self.releases()?;
+            let mut given = self.given(registry)?;
+            let releases = given.choose_releases(named).map_err(CliError::Invalid)?;
+            given.settings.warnings.extend(releases.iter().filter_map(|release| unseen_patch(*release)));
+            Ok::<_, CliError>((releases, given, self.matches(registry)?))
         };
         let (releases, given, (matches, mentioned)) = read().inspect_err(|error| {
             // The error itself is reported, so a second one adds nothing.
@@ -198,6 +197,9 @@ impl Arguments {
             let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
             given.settings.read(&name, &bytes).map_err(CliError::Invalid)?;
         }
+        if self.release.first().is_some_and(|name| name.trim().to_ascii_lowercase().ends_with("kraft")) {
+            given.settings.mode.state_kraft();
+        }
         if self.set.is_empty() {
             return Ok(given);
         }
@@ -212,6 +214,16 @@ impl Arguments {
         }
         Ok(given)
     }
+}
+
+/// The warning for a patch release that came after the catalogue.
+fn unseen_patch(release: KafkaRelease) -> Option<String> {
+    let last = release.unseen_after()?;
+    Some(format!(
+        "fencepost knows Kafka {} only up to {last}, so it cannot tell which of that release's bugs {release} has fixed; \
+         `--release {last}` lists them",
+        release.minor()
+    ))
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {

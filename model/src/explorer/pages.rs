@@ -260,7 +260,7 @@ fn why_left(
 fn notes(finding: &Bug) -> serde_json::Value {
     serde_json::json!({
         "symptoms": finding.symptoms, "cause": finding.cause, "conditions": finding.conditions, "related": finding.related,
-        "upstream": finding.upstream, "searched": finding.searched, "workaround": finding.workaround, "fix": finding.fix,
+        "upstream": finding.at_apache(), "workaround": finding.workaround, "fix": finding.fix,
         "patch_review": finding.patch_review, "patch_withdrawn": finding.patch_withdrawn, "demo": finding.demo,
     })
 }

@@ -78,7 +78,10 @@ fn of_finding(finding: &'static Bug) -> (Vec<String>, Vec<String>) {
     facts.push(format!("Fix: {}", finding.fix));
     facts.extend(finding.patch_review.map(|review| format!("Our patch is a proposal for review. {review}")));
     facts.extend(withdrawal(finding));
-    facts.push(format!("Upstream: {} Searched on {}.", finding.upstream, finding.searched));
+    let at_apache = finding.at_apache();
+    if !at_apache.is_empty() {
+        facts.push(format!("Upstream, as of {}: {at_apache}", release_table().last_read.date));
+    }
     facts.extend(finding.arranges.map(str::to_owned));
     let mut commands = Vec::from_iter((!finding.path.is_empty()).then(|| format!("{} show {name}", program())));
     commands.push(format!("conformance/drivers/kafka-broker/demo {name}"));
@@ -144,14 +147,14 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
             bug.name
         ),
         "" => "Its releases were only read from Kafka's sources and issues. No run of them is recorded.".to_owned(),
-        results => format!("Kafka's code {results}. We have run no other release."),
+        results => format!("Kafka's code {results}."),
     }
 }
 
 /// Its Jira issue and its fixed releases, if it has either.
 pub(crate) fn at_kafka(finding: &Bug) -> Option<String> {
     let fixed = (!finding.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", finding.fixed_releases()));
-    let reported = finding.jira.map(|id| format!("It is reported as {id}."));
+    let reported = finding.tickets().next().map(|id| format!("Its ticket is {id}."));
     reported.into_iter().chain(fixed).reduce(|first, second| format!("{first} {second}"))
 }
 

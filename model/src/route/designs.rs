@@ -79,7 +79,7 @@ pub(crate) fn releases_and_fix(bug: &'static Bug) -> (String, String) {
     let fix = match (bug.status, bug.fixed_in.first()) {
         (_, None) => "not fixed".to_owned(),
         (Status::Past, _) => bug.other_names().find(|name| name.starts_with("KIP-")).unwrap_or(bug.name).to_owned(),
-        (_, Some(release)) => bug.jira.map_or_else(|| release.to_string(), str::to_owned),
+        (_, Some(release)) => bug.tickets().next().map_or_else(|| release.to_string(), str::to_owned),
     };
     (in_words(&releases), fix)
 }

@@ -63,6 +63,11 @@ impl Mode {
         self.proof.get_or_insert(place);
     }
 
+    /// The name of the cluster's release says `KRaft`, so a leftover key of `ZooKeeper` is no sign.
+    pub(crate) fn state_kraft(&mut self) {
+        self.has_kraft_node = true;
+    }
+
     /// Handles one `--set`. Returns false if the key does not select the mode.
     pub(crate) fn set(&mut self, key: &str, value: &str) -> bool {
         match key {

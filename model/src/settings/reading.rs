@@ -84,6 +84,10 @@ impl Settings {
         kinds.sort_unstable();
         kinds.dedup();
         if kinds.iter().all(|kind| *kind == Role::Other.noun()) {
+            // It can have a client's or a broker's settings under other names, as Spring's has, and contradict the other files.
+            self.clients_are_unread = true;
+            self.cluster_is_unread = true;
+            self.unread.push(format!("a file of no known kind ({file})"));
             self.warnings.push(format!("{file} is no known kind of Kafka settings, and rules out nothing\n{COMMANDS}"));
         }
         self.files.push((file.to_owned(), kinds.join(", ")));

@@ -114,5 +114,5 @@ fn the_manual_has_the_current_pages_and_they_need_nothing_else() {
         }
     }
     // A package of this crate alone has no manual.
-    assert!(!stored.with_file_name("README.md").exists() || files(&stored) == current, "run fixtures/bless");
+    assert!(!stored.with_file_name("README.md").exists() || files(&stored) == current, "run `.ci/run --bless`");
 }

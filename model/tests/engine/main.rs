@@ -54,4 +54,5 @@ mod sizes;
 mod starter;
 mod stories;
 mod toy;
+mod upstream;
 mod world;

@@ -252,10 +252,10 @@ impl<'a> Compared<'a> {
             Status::Past => run_or_read(known),
             Status::Limit => format!("It is a known limit, which the {} model shows.", known.protocol),
             Status::Finding => {
-                let fixed = if known.fixed_in.is_empty() {
-                    "Kafka has not fixed it.".to_owned()
-                } else {
-                    format!("Kafka has fixed it in {}.", known.fixed_releases())
+                let fixed = match &known.changes[..] {
+                    _ if !known.fixed_in.is_empty() => format!("Kafka has fixed it in {}.", known.fixed_releases()),
+                    [] => "Kafka has not fixed it.".to_owned(),
+                    _ => format!("No Kafka release that we know has fixed it. {}", known.at_apache()),
                 };
                 let (releases, _) = releases_and_fix(known);
                 let shown = if releases.is_empty() {

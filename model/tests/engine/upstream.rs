@@ -1,0 +1,74 @@
+//! What the catalogue knows about Kafka's own changes, and where its knowledge ends.
+
+use fencepost_bugs::Bug;
+use fencepost_bugs::history::release_table;
+
+use crate::findings::{entries, folder, statuses};
+use crate::program::Folder;
+use crate::questions::expect;
+
+#[test]
+fn every_ticket_leads_to_its_finding_which_names_the_pull_request() {
+    let folder = Folder::new();
+    let changes: Vec<_> = Bug::findings().flat_map(|bug| bug.changes.iter().map(move |change| (bug, change))).collect();
+    assert!(changes.iter().any(|(bug, change)| bug.name == "interrupted-bootstrap" && change.pull_request == 23569));
+    for (bug, change) in changes {
+        for ticket in &change.tickets {
+            expect(&folder, &format!("findings {ticket}"), 0, &[bug.name, ticket, &change.pull_request.to_string()]);
+        }
+    }
+}
+
+#[test]
+fn a_ticket_is_no_rule_unless_our_rule_does_what_its_change_does() {
+    let folder = Folder::new();
+    let refusal = ["no rule is known to do what Kafka's change for KAFKA-21646 does", "stale-join"];
+    expect(&folder, "check fencing/4.4 --rule KAFKA-21646=applied --list", 2, &refusal);
+    expect(&folder, "check fencing/4.4 --rule stale-join=applied --list", 0, &[]);
+}
+
+#[test]
+fn no_finding_is_present_in_a_patch_after_the_last_known_one() {
+    let folder = Folder::new();
+    let present = |release: &str| {
+        let entries = entries(&folder, &format!("--release {release}"));
+        entries.iter().filter(|entry| entry["presence"] == "present" && entry["changes"].is_array()).count()
+    };
+    for last in release_table().replayed.iter().filter(|release| release.unseen_after().is_none()) {
+        expect(&folder, &format!("findings --release {}.77", last.minor()), 0, &["only up to"]);
+        assert_eq!(present(&format!("{}.77", last.minor())), 0, "after {last}");
+    }
+    assert!(present("4.4.0") > 0);
+}
+
+#[test]
+fn a_file_of_an_unknown_kind_keeps_the_other_files_from_ruling_a_bug_out() {
+    let classic = "bootstrap.servers=localhost:9092\ngroup.id=audit\ngroup.protocol=classic\n";
+    let spring = "spring.kafka.consumer.group-id=billing\nspring.kafka.consumer.properties.group.protocol=consumer\n";
+    let folder = folder(&[("audit.properties", classic), ("spring.properties", spring)]);
+    statuses(&folder, "--config audit.properties", &[("early-auto-commit", "ruled-out")]);
+    statuses(&folder, "--config audit.properties --config spring.properties", &[("early-auto-commit", "applies")]);
+}
+
+#[test]
+fn a_release_that_names_kraft_outweighs_a_leftover_key_of_zookeeper() {
+    let folder = folder(&[("msk.properties", "min.insync.replicas=2\nzookeeper.session.timeout.ms=18000\n")]);
+    statuses(&folder, "--release 3.9.x --config msk.properties", &[("KAFKA-14139", "applies")]);
+    statuses(&folder, "--release 3.9.x.kraft --config msk.properties", &[("KAFKA-14139", "")]);
+}
+
+#[test]
+fn a_quoted_string_may_continue_at_any_column() {
+    let compose = |indent: usize| {
+        let rest = " ".repeat(indent);
+        format!(
+            "services:\n  kafka:\n    image: apache/kafka:4.1.1\n    command:\n      - \"sleep 5 &&\n\n{rest}echo a &&\n\
+             {rest}echo b\"\n    environment:\n      KAFKA_NODE_ID: 1\n      KAFKA_MIN_INSYNC_REPLICAS: 2\n"
+        )
+    };
+    let read = |indent| entries(&folder(&[("compose.yaml", &compose(indent))]), "--config compose.yaml");
+    let clean = read(10);
+    for indent in 0..8 {
+        assert_eq!(read(indent), clean, "with {indent} spaces");
+    }
+}
