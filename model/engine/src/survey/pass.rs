@@ -25,8 +25,8 @@ use crate::limits::{Progress, StopReason};
 const TASK_STATES: usize = 256;
 /// Tasks per thread in a shared batch: enough to pay for starting the threads.
 const THREAD_TASKS: usize = 32;
-/// Keys whose buckets are loaded together: few enough to stay in the processor's first cache.
-const LOADED_KEYS: usize = 128;
+/// A key's bucket is prefetched this many keys before its turn, so that the cache misses overlap with the insertions.
+const AHEAD: usize = 24;
 /// States between two checks of the memory.
 const WATCH_STATES: u32 = 16_384;
 /// States have 32-bit numbers. This leaves room for the last batch.
@@ -183,18 +183,15 @@ fn drop_recent(keys: &mut Vec<(Mixed, u32)>, recent: &mut Recent) {
 }
 
 fn retain_new(keys: &mut Vec<(Mixed, u32)>, shards: &mut [Shard], first_shard: usize) {
+    keys.iter().take(AHEAD).for_each(|(key, _)| shards[key.shard() - first_shard].prefetch(*key));
     let mut kept = 0;
-    for start in (0..keys.len()).step_by(LOADED_KEYS) {
-        let end = keys.len().min(start + LOADED_KEYS);
-        // These loads are independent, so their cache misses overlap.
-        std::hint::black_box(
-            keys[start..end].iter().fold(0, |sum, (key, _)| sum ^ shards[key.shard() - first_shard].load(*key)),
-        );
-        for at in start..end {
-            let (key, _) = keys[at];
-            keys[kept] = keys[at];
-            kept += usize::from(shards[key.shard() - first_shard].insert(key));
+    for at in 0..keys.len() {
+        if let Some((later, _)) = keys.get(at + AHEAD) {
+            shards[later.shard() - first_shard].prefetch(*later);
         }
+        let (key, _) = keys[at];
+        keys[kept] = keys[at];
+        kept += usize::from(shards[key.shard() - first_shard].insert(key));
     }
     keys.truncate(kept);
 }

@@ -5,6 +5,7 @@
 
 use foldhash::HashSet;
 use hashbrown::hash_table::{Entry, HashTable};
+use prefetch_index::prefetch_index;
 
 use super::space::Key;
 
@@ -104,12 +105,13 @@ impl Shard {
         Self { segments: segments(1), used: 0, others }
     }
 
-    /// Reads the bucket that [`Self::insert`] will read, and its neighbour if many buckets are full.
+    /// Starts to load the bucket that [`Self::insert`] will read, and its neighbour if many buckets are full.
     #[inline]
-    pub(super) fn load(&self, key: Mixed) -> u64 {
+    pub(super) fn prefetch(&self, key: Mixed) {
         let at = home(key.low, self.segments.len() * SEGMENT_BUCKETS);
-        let (segment, at) = (&self.segments[at / SEGMENT_BUCKETS], at % SEGMENT_BUCKETS);
-        segment[at].0[0] ^ segment[at ^ usize::from(self.used > self.segments.len() * SEGMENT_KEYS * 3 / 4)].0[0]
+        let (segment, at) = (self.segments[at / SEGMENT_BUCKETS].as_slice(), at % SEGMENT_BUCKETS);
+        prefetch_index(segment, at);
+        prefetch_index(segment, at ^ usize::from(self.used > self.segments.len() * SEGMENT_KEYS * 3 / 4));
     }
 
     /// Returns true if the key is new.
