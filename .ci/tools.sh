@@ -35,7 +35,10 @@ need_programs() { [ -n "${FENCEPOST_BIN:-}" ] || cargo build --release --workspa
 
 need_tests() { cargo test --release --workspace --locked --quiet --no-run; }
 
-need_java() { { have mvn && javac -version 2>&1 | grep -E 'javac (2[5-9]|[3-9][0-9])'; } || lacks "a JDK 25 and Maven"; }
+need_java() {
+  javac -version 2>&1 | grep -E 'javac (2[5-9]|[3-9][0-9])' || lacks "a JDK 25"
+  mvn -B --version 2>&1 | grep -E 'Apache Maven (3\.[1-9][0-9]|[4-9])' || lacks "Maven 3.10"
+}
 
 # need_kafka [RELEASE], need_classes [RELEASE]: prepare what several items would otherwise build at once.
 need_kafka() { prepare_kafka "${1:-}" 'use_broker_driver; use_release_jars'; }

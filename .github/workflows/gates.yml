@@ -21,28 +21,28 @@ jobs:
   gates:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The gates `released` and `documented` read the latest release's commit.
           fetch-depth: 0
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           cache: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: "26"
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
       - run: echo "CACHE=$CACHE" >>"$GITHUB_ENV"
         env:
           CACHE: ${{ github.workflow }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh', '**/pom.xml', '**/go.sum') }}
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: |
@@ -68,7 +68,7 @@ jobs:
           # Incremental state would only enlarge the cache.
           CARGO_INCREMENTAL: "0"
       # A cache cannot be replaced. A failed run has built only a part, so it saves that under a key of its own.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && steps.checks.outcome != 'skipped' && steps.cache.outputs.cache-hit != 'true' }}
         with:
           path: |

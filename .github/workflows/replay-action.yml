@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: rustup toolchain install
       - id: fencepost
         uses: ./.github/actions/replay
@@ -30,7 +30,7 @@ jobs:
       matrix:
         model: [fencing, classic]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/check
         with:
           hunts: ${{ matrix.model }}/kafka-4.4 --time-limit 10

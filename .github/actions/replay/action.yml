@@ -52,7 +52,7 @@ runs:
         echo "revision=$(revision conformance)" >>"$GITHUB_OUTPUT"
     - id: cache
       if: inputs.program == ''
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
         key: fencepost-${{ steps.sources.outputs.revision }}
@@ -63,7 +63,7 @@ runs:
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}
     # The build is saved before the run, so that a failed job keeps it too.
     - if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
         key: fencepost-${{ steps.sources.outputs.revision }}

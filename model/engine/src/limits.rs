@@ -83,21 +83,17 @@ impl Limits {
     }
 }
 
-/// Returns the resident memory of the process in bytes, or `None` on a system without Linux's `/proc/self/status`.
+/// Returns the resident memory of the process in bytes, or `None` if the system does not report it.
 #[must_use]
 pub fn resident_bytes() -> Option<u64> {
-    status_bytes("VmRSS:")
+    memory_stats::memory_stats().map(|stats| stats.physical_mem as u64)
 }
 
-/// Returns the peak resident memory of the process in bytes, or `None` if the system does not report it.
+/// Returns the peak resident memory of the process in bytes. Only Linux reports it.
 #[must_use]
 pub fn peak_bytes() -> Option<u64> {
-    status_bytes("VmHWM:")
-}
-
-fn status_bytes(key: &str) -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
-    let line = status.lines().find_map(|line| line.strip_prefix(key))?;
+    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
     let kibibytes: u64 = line.split_whitespace().next()?.parse().ok()?;
     Some(kibibytes * 1024)
 }
