@@ -26,7 +26,7 @@ fn a_target_passes_a_bugs_traces_only_without_that_bug() {
 fn the_failing_traces_of_each_bug_are_current() {
     let (path, text) = (concat!(env!("CARGO_MANIFEST_DIR"), "/bugs/failing.txt"), failing_traces());
     if std::fs::read_to_string(path).expect("a file") != text {
-        assert!(std::env::var_os("FENCEPOST_BLESS").is_some(), "{path} is stale; run fixtures/bless");
+        assert!(std::env::var_os("FENCEPOST_BLESS").is_some(), "{path} is stale; run `.ci/run --bless`");
         std::fs::write(path, text).expect("a writable file");
     }
 }

@@ -1,7 +1,28 @@
 //! What a model declares about its steps and states, so that `comparison` can judge a fix.
 
+use fencepost_fixtures::service::Service;
+
 use super::protocol::Protocol;
-use super::world::{World, WorldState};
+use super::world::{ActionOf, World, WorldState};
+
+/// What a comparison of two rule sets needs to know about a protocol. `()` has the defaults.
+pub trait Compared<P: Protocol> {
+    /// How the comparison treats this timer.
+    fn role(&self, _timer: &P::Timer) -> Role {
+        Role::Event
+    }
+    /// What a state means for users. The world has no conditions.
+    fn outcome(&self, _world: &World<P>, _state: &WorldState<P>) -> Impact {
+        Impact::default()
+    }
+    /// True if the step gives an error to an application or an operator. The result is cached with that of the step's
+    /// handler, so it may depend only on what that reads and sends.
+    fn refuses(&self, _before: &WorldState<P>, _action: &ActionOf<P>, _after: &WorldState<P>) -> bool {
+        false
+    }
+}
+
+impl<P: Protocol> Compared<P> for () {}
 
 /// How a comparison treats a timer. A delivery is always due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,19 +33,6 @@ pub enum Role {
     Optional,
     /// A fault, a restart or a request, which happens on both sides.
     Event,
-}
-
-/// Something that users need from a system at rest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display, strum::VariantArray)]
-pub enum Service {
-    #[strum(serialize = "a leader")]
-    Leader,
-    #[strum(serialize = "acknowledged writes")]
-    Writes,
-    #[strum(serialize = "a response to DeleteRecords")]
-    Deletion,
-    #[strum(serialize = "the requested replicas")]
-    Reassignment,
 }
 
 /// What a state means for users.

@@ -18,7 +18,7 @@ use crate::diagram::Diagram;
 use crate::events::Events;
 use crate::fairness::Fairness;
 use crate::keys::Key;
-use crate::outcome::{Impact, Role};
+use crate::outcome::Compared;
 use crate::scene::{Harm, Scene};
 use crate::shortcuts::Shortcuts;
 use crate::verbs::Verbs;
@@ -133,18 +133,9 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
         false
     }
 
-    /// How a comparison of two rule sets treats this timer.
-    fn role(_timer: &Self::Timer) -> Role {
-        Role::Event
-    }
-    /// What a state means for users, for such a comparison. The world has no conditions.
-    fn outcome(_world: &World<Self>, _state: &WorldState<Self>) -> Impact {
-        Impact::default()
-    }
-    /// True if the step gives an error to an application or an operator, for such a comparison. The result is cached with
-    /// that of the step's handler, so it may depend only on what that reads and sends.
-    fn refuses(&self, _before: &WorldState<Self>, _action: &ActionOf<Self>, _after: &WorldState<Self>) -> bool {
-        false
+    /// What its steps and states mean in a comparison of two rule sets.
+    fn compared(&self) -> &impl Compared<Self> {
+        &()
     }
 
     /// Returns the names of the coverage labels, at most 256. A label names a handler, a rule or a state change.

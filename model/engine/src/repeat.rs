@@ -5,7 +5,7 @@ use std::mem::discriminant;
 
 use stateright::Model;
 
-use super::outcome::Role;
+use super::outcome::{Compared, Role};
 use super::path::States;
 use super::protocol::{Catalogue, Walk};
 use super::world::{Action, ActionOf, World, WorldState};
@@ -57,9 +57,10 @@ impl<'a, P: Catalogue> Repetition<'a, P> {
     /// Delivers every message and fires every due timer, in rounds, until a round ends in an earlier state. The actions
     /// that are `held` wait.
     pub fn settle(&mut self, held: &dyn Fn(&ActionOf<P>) -> bool) {
+        let world = self.world;
         let is_due = |action: &ActionOf<P>| match action {
             Action::Deliver(_) => true,
-            Action::Timeout(_, timer) => P::role(timer) == Role::Due,
+            Action::Timeout(_, timer) => world.protocol.compared().role(timer) == Role::Due,
             Action::Drop(_) => false,
         };
         let mut seen = Vec::new();

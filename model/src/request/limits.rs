@@ -42,7 +42,9 @@ impl LimitArgs {
     /// The limits for a command that has nothing to save, so that a signal may end the process at once.
     pub(crate) fn without_signals(&self) -> Limits {
         if resident_bytes().is_none() {
-            crate::terminal::warn("the memory limit is not enforced, because this system does not report a process's memory");
+            crate::terminal::warn(
+                "the memory limit is not enforced, because this system does not report a process's memory",
+            );
         }
         Limits {
             interrupted: std::sync::Arc::default(),

@@ -12,7 +12,7 @@ use crate::properties::{self, commit_in, group};
 use crate::{Classic, Node, State, input_of, monitor};
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::Role;
+use fencepost_engine::outcome::{Compared, Role};
 use fencepost_engine::parts::partitions::Partitions;
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::reads::{Hints, Reads, Scope};
@@ -74,14 +74,8 @@ impl Protocol for Classic {
         !is_busy
     }
 
-    /// The assignments from which the leader can choose depend on what the members report.
-    fn role(timer: &Timer) -> Role {
-        if matches!(timer, Timer::Consumer(Choice::Assign(_))) { Role::Optional } else { Role::Event }
-    }
-
-    fn refuses(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        let errors = [Label::UnknownMember, Label::UnknownInstance, Label::FencedInstance, Label::OldGeneration];
-        self.labels(before, action, after).into_iter().any(|label| errors.map(|error| error as u16).contains(&label))
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -131,6 +125,18 @@ impl Protocol for Classic {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Classic {
+    /// The assignments from which the leader can choose depend on what the members report.
+    fn role(&self, timer: &Timer) -> Role {
+        if matches!(timer, Timer::Consumer(Choice::Assign(_))) { Role::Optional } else { Role::Event }
+    }
+
+    fn refuses(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
+        let errors = [Label::UnknownMember, Label::UnknownInstance, Label::FencedInstance, Label::OldGeneration];
+        self.labels(before, action, after).into_iter().any(|label| errors.map(|error| error as u16).contains(&label))
     }
 }
 

@@ -13,7 +13,7 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
-use fencepost_engine::outcome::{Impact, Role, violates};
+use fencepost_engine::outcome::{Compared, Impact, Role, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::shortcuts::Shortcuts;
@@ -100,17 +100,8 @@ impl Protocol for Compaction {
         bounds.other > 0 && bounds.other_writes.is_none()
     }
 
-    fn role(timer: &Timer) -> Role {
-        match timer {
-            Timer::BuildMap { .. } | Timer::CleanGroup | Timer::FinishRound => Role::Due,
-            // The rules decide whether the cleaner has work.
-            Timer::Clean { .. } | Timer::StartRound | Timer::CleanOther => Role::Optional,
-            _ => Role::Event,
-        }
-    }
-
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        Impact::losing(violates(world, state, "S1"))
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -155,6 +146,21 @@ impl Protocol for Compaction {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Compaction {
+    fn role(&self, timer: &Timer) -> Role {
+        match timer {
+            Timer::BuildMap { .. } | Timer::CleanGroup | Timer::FinishRound => Role::Due,
+            // The rules decide whether the cleaner has work.
+            Timer::Clean { .. } | Timer::StartRound | Timer::CleanOther => Role::Optional,
+            _ => Role::Event,
+        }
+    }
+
+    fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(violates(world, state, "S1"))
     }
 }
 

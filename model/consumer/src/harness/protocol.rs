@@ -10,7 +10,7 @@ use crate::{Consumer, client, cluster, next, properties, words};
 use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::{Impact, Role};
+use fencepost_engine::outcome::{Compared, Impact, Role};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::verbs::Verbs;
@@ -97,17 +97,8 @@ impl Protocol for Consumer {
         true
     }
 
-    fn role(timer: &Timer) -> Role {
-        if matches!(timer, Timer::Poll | Timer::Elapse) { Role::Due } else { Role::Event }
-    }
-
-    /// A record that the consumer skips is lost to the application.
-    fn outcome(_: &World<Self>, state: &WorldState<Self>) -> Impact {
-        Impact::losing(properties::has_skipped_record(state))
-    }
-
-    fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        before.actors.client.thrown.is_none() && after.actors.client.thrown.is_some()
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -148,6 +139,21 @@ impl Protocol for Consumer {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Consumer {
+    fn role(&self, timer: &Timer) -> Role {
+        if matches!(timer, Timer::Poll | Timer::Elapse) { Role::Due } else { Role::Event }
+    }
+
+    /// A record that the consumer skips is lost to the application.
+    fn outcome(&self, _: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(properties::has_skipped_record(state))
+    }
+
+    fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
+        before.actors.client.thrown.is_none() && after.actors.client.thrown.is_some()
     }
 }
 

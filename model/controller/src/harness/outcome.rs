@@ -3,7 +3,8 @@
 use crate::cluster::Cluster;
 use crate::message::Step;
 use crate::metadata::Set;
-use fencepost_engine::outcome::{Impact, Role, Service};
+use fencepost_engine::outcome::{Impact, Role};
+use fencepost_fixtures::service::Service;
 
 impl Step {
     pub(super) fn role(self) -> Role {

@@ -17,7 +17,7 @@ use crate::{BROKERS, Controller, Input, Node, Part, QUORUM, State};
 use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::{Impact, Role};
+use fencepost_engine::outcome::{Compared, Impact, Role};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
 use fencepost_engine::scene::{Harm, Scene};
@@ -97,18 +97,8 @@ impl Protocol for Controller {
         cluster(&world.protocol, state).is_at_rest()
     }
 
-    fn role(step: &Step) -> Role {
-        step.role()
-    }
-
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        cluster(&world.protocol, state).outcome()
-    }
-
-    /// A broker retries its own requests, so only the errors of events count.
-    fn refuses(&self, _: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        matches!(action, Action::Timeout(QUORUM, step) if step.role() == Role::Event)
-            && after.network.iter().any(|sent| sent.msg.error.is_some())
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -155,6 +145,22 @@ impl Protocol for Controller {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Controller {
+    fn role(&self, step: &Step) -> Role {
+        step.role()
+    }
+
+    fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        cluster(&world.protocol, state).outcome()
+    }
+
+    /// A broker retries its own requests, so only the errors of events count.
+    fn refuses(&self, _: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
+        matches!(action, Action::Timeout(QUORUM, step) if step.role() == Role::Event)
+            && after.network.iter().any(|sent| sent.msg.error.is_some())
     }
 }
 

@@ -1,11 +1,11 @@
 //! Decides whether the changed design is worse than its baseline after the same events.
 
+use fencepost_fixtures::service::Service;
 use strum::VariantArray;
 
 use super::graph::Node;
 use super::side::Phase;
 use crate::flags::ones;
-use crate::outcome::Service;
 
 /// How a change is worse than its baseline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -87,6 +87,11 @@ impl Sign {
 
 fn has(services: u8, service: Service) -> bool {
     services >> service as u8 & 1 == 1
+}
+
+/// The services without which the system does no other work, one bit each.
+pub(super) fn essential() -> u8 {
+    Service::VARIANTS.iter().map(|service| u8::from(service.is_essential()) << *service as u8).sum()
 }
 
 /// The services that only the change can provide, or that only the change is sure to provide.

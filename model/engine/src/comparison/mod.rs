@@ -41,7 +41,7 @@ pub(crate) use self::walk::{Reader, VIOLATIONS, graph_of};
 use super::effort;
 use super::flags::ones;
 use super::limits::{Limits, StopReason};
-use super::outcome::{Role, Service};
+use super::outcome::Role;
 use super::path::Indices;
 
 /// When an event can occur. A race in the baseline can hide a harm that needs none, so a change must pass with both.
@@ -157,7 +157,7 @@ impl Comparison {
             // system. So the path ends in a state that has gained a service. The steps up to that state were judged above.
             let gained = pair.gained | harm::gained(old, new);
             // A race can also decide on both sides whether the outage ends.
-            let ends_path = gained | new.lasting & !old.certain & 1 << Service::Leader as u8;
+            let ends_path = gained | new.lasting & !old.certain & harm::essential();
             let of_baseline = if old.is_undefined { Rc::default() } else { without.successors(pair.baseline, 0) };
             let of_change = with.successors(pair.changed, ends_path);
             for (&event, &changed) in &of_change.phases {

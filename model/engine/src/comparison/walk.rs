@@ -12,7 +12,7 @@ use super::graph::{Event, Facts, Graph, Kind};
 use crate::condition::Condition;
 use crate::flags::PropertyFlags;
 use crate::limits::StopReason;
-use crate::outcome::Role;
+use crate::outcome::{Compared, Role};
 use crate::protocol::{Claim, Protocol};
 use crate::survey::Collector;
 use crate::world::{Action, ActionOf, World, WorldState};
@@ -50,7 +50,7 @@ impl<P: Protocol> Reader<P> {
         let role = match action {
             Action::Deliver(_) => Role::Due,
             Action::Drop(_) => Role::Optional,
-            Action::Timeout(_, timer) => P::role(timer),
+            Action::Timeout(_, timer) => self.world.protocol.compared().role(timer),
         };
         let event = if role == Role::Event { self.events.insert_full(*action).0 } else { 0 };
         Kind { role, event: u16::try_from(event).expect("a configuration has fewer than 2^16 events") }
@@ -65,7 +65,7 @@ impl<P: Protocol> Reader<P> {
             }
         }
         let claimed = violated & !doubtful | self.still_claimed(state, doubtful);
-        Facts { outcome: P::outcome(&self.world, state), violated, claimed }
+        Facts { outcome: self.world.protocol.compared().outcome(&self.world, state), violated, claimed }
     }
 
     /// Those of these properties that fail although the state has left their condition, which can excuse only a part of one.
@@ -138,7 +138,7 @@ impl<P: Protocol> Walker for Whole<P> {
                     continue;
                 }
                 reader.world.step_into(&states[place], action, after);
-                let refuses = reader.world.protocol.refuses(&states[place], action, after);
+                let refuses = reader.world.protocol.compared().refuses(&states[place], action, after);
                 if builder.add(kind, index, refuses, hasher.hash_of(after)) {
                     states.push_back(after.clone());
                 }

@@ -13,7 +13,7 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
-use fencepost_engine::outcome::{self, Impact, violates};
+use fencepost_engine::outcome::{self, Compared, Impact, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::verbs::Verbs;
@@ -104,22 +104,8 @@ impl Protocol for Fencing {
         properties::is_quiescent(world, state)
     }
 
-    fn role(timer: &Timer) -> outcome::Role {
-        match timer {
-            Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Replicate => outcome::Role::Due,
-            // Only a side that has rejected the commit can retry it.
-            Timer::Retry => outcome::Role::Optional,
-            _ => outcome::Role::Event,
-        }
-    }
-
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        Impact::losing(violates(world, state, "S10"))
-    }
-
-    fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        let copies = |state: &WorldState<Self>, sent| state.network.iter().filter(|other| *other == sent).count();
-        after.network.iter().any(|sent| sent.msg.error().is_some() && copies(after, sent) > copies(before, sent))
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -160,6 +146,26 @@ impl Protocol for Fencing {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Fencing {
+    fn role(&self, timer: &Timer) -> outcome::Role {
+        match timer {
+            Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Replicate => outcome::Role::Due,
+            // Only a side that has rejected the commit can retry it.
+            Timer::Retry => outcome::Role::Optional,
+            _ => outcome::Role::Event,
+        }
+    }
+
+    fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        Impact::losing(violates(world, state, "S10"))
+    }
+
+    fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
+        let copies = |state: &WorldState<Self>, sent| state.network.iter().filter(|other| *other == sent).count();
+        after.network.iter().any(|sent| sent.msg.error().is_some() && copies(after, sent) > copies(before, sent))
     }
 }
 

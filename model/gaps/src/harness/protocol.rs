@@ -12,11 +12,12 @@ use crate::cluster::{Cluster, Step};
 use crate::labels::Label;
 use crate::{Gaps, Node, properties};
 use fencepost_engine::condition::Condition;
-use fencepost_engine::outcome::{Impact, Role, Service, violates};
+use fencepost_engine::outcome::{Compared, Impact, Role, violates};
 use fencepost_engine::parts::one_actor::step_of;
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::world::{ActionOf, World, WorldState};
+use fencepost_fixtures::service::Service;
 
 impl Protocol for Gaps {
     type Msg = ();
@@ -68,19 +69,8 @@ impl Protocol for Gaps {
         properties::step_violations(&before.actors, step_of(action), &after.actors)
     }
 
-    fn role(step: &Step) -> Role {
-        match step {
-            Step::Fetch(_) => Role::Due,
-            // The rules decide whether these change anything.
-            Step::LostFetch(_) | Step::Clean(..) => Role::Optional,
-            _ => Role::Event,
-        }
-    }
-
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        let (log, history) = (state.actors.leader_log(), &state.actors.history);
-        Impact { acknowledged: (history.end() > 0).into(), ..Impact::losing(violates(world, state, "G1")) }
-            .with(Service::Writes, log.high_watermark == log.end)
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -127,6 +117,23 @@ impl Protocol for Gaps {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Gaps {
+    fn role(&self, step: &Step) -> Role {
+        match step {
+            Step::Fetch(_) => Role::Due,
+            // The rules decide whether these change anything.
+            Step::LostFetch(_) | Step::Clean(..) => Role::Optional,
+            _ => Role::Event,
+        }
+    }
+
+    fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        let (log, history) = (state.actors.leader_log(), &state.actors.history);
+        Impact { acknowledged: (history.end() > 0).into(), ..Impact::losing(violates(world, state, "G1")) }
+            .with(Service::Writes, log.high_watermark == log.end)
     }
 }
 

@@ -13,11 +13,12 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
-use fencepost_engine::outcome::{Impact, Role, Service, violates};
+use fencepost_engine::outcome::{Compared, Impact, Role, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene, last_step};
 use fencepost_engine::verbs::Verbs;
 use fencepost_engine::world::{ActionOf, World, WorldState};
+use fencepost_fixtures::service::Service;
 
 impl Protocol for Replication {
     type Msg = Msg;
@@ -109,23 +110,8 @@ impl Protocol for Replication {
         properties::is_quiescent(world, state)
     }
 
-    fn role(timer: &Timer) -> Role {
-        match timer {
-            Timer::Apply(_) | Timer::Poll | Timer::Expire { .. } | Timer::Copy | Timer::RecordFetch(_) => Role::Due,
-            // A request that times out may exist on only one side.
-            Timer::Fail { .. } | Timer::Resend | Timer::Checkpoint => Role::Optional,
-            _ => Role::Event,
-        }
-    }
-
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        let (brokers, now) = (state.actors.brokers(), &state.actors.controller.now);
-        let leader = brokers.get(usize::from(now.leader));
-        let has_committed_all = |one: &Broker| one.leads() && one.leader_epoch == now.epoch && one.high == one.log.end;
-        let acknowledged = brokers.iter().any(|broker| broker.acked != 0).into();
-        Impact { acknowledged, ..Impact::losing(violates(world, state, "P1d")) }
-            .with(Service::Leader, leader.is_some())
-            .with(Service::Writes, leader.is_some_and(has_committed_all))
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -167,6 +153,27 @@ impl Protocol for Replication {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Replication {
+    fn role(&self, timer: &Timer) -> Role {
+        match timer {
+            Timer::Apply(_) | Timer::Poll | Timer::Expire { .. } | Timer::Copy | Timer::RecordFetch(_) => Role::Due,
+            // A request that times out may exist on only one side.
+            Timer::Fail { .. } | Timer::Resend | Timer::Checkpoint => Role::Optional,
+            _ => Role::Event,
+        }
+    }
+
+    fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        let (brokers, now) = (state.actors.brokers(), &state.actors.controller.now);
+        let leader = brokers.get(usize::from(now.leader));
+        let has_committed_all = |one: &Broker| one.leads() && one.leader_epoch == now.epoch && one.high == one.log.end;
+        let acknowledged = brokers.iter().any(|broker| broker.acked != 0).into();
+        Impact { acknowledged, ..Impact::losing(violates(world, state, "P1d")) }
+            .with(Service::Leader, leader.is_some())
+            .with(Service::Writes, leader.is_some_and(has_committed_all))
     }
 }
 

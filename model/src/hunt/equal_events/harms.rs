@@ -6,7 +6,7 @@
 use fencepost_engine::comparison::{Avoided, Harm, Harmful, Timing};
 use fencepost_engine::flags::ones;
 use fencepost_engine::keys::text;
-use fencepost_engine::outcome::Service;
+use fencepost_fixtures::service::Service;
 use fencepost_registry::config::Question;
 
 use super::experiment::Sides;

@@ -13,11 +13,12 @@ use crate::labels::Label;
 use crate::steps::Step;
 use crate::violations::stuck_follower;
 use crate::{Node, Tiering, promises, properties};
-use fencepost_engine::outcome::{Impact, Role, Service, violates};
+use fencepost_engine::outcome::{Compared, Impact, Role, violates};
 use fencepost_engine::parts::one_actor::step_of;
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::world::{ActionOf, World, WorldState};
+use fencepost_fixtures::service::Service;
 
 impl Protocol for Tiering {
     type Msg = ();
@@ -66,34 +67,8 @@ impl Protocol for Tiering {
         stuck_follower(&state.actors, world.protocol.setting()).is_some()
     }
 
-    fn role(step: &Step) -> Role {
-        match step {
-            Step::Fetch(_)
-            | Step::Download(_)
-            | Step::StartTask
-            | Step::StartCopy
-            | Step::FinishCopy
-            | Step::Learn(_)
-            | Step::Expire
-            | Step::DeleteRemote
-            | Step::Apply(_) => Role::Due,
-            // The rules decide whether these can happen.
-            Step::DeleteLocal(_)
-            | Step::Land(_)
-            | Step::FailDownload(_)
-            | Step::FailCopy
-            | Step::RejectCopy
-            | Step::TimeOutCopy
-            | Step::FailDelete => Role::Optional,
-            _ => Role::Event,
-        }
-    }
-
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        let (log, committed) = (state.actors.leader_log(), &state.actors.history.committed);
-        let has_lost = violates(world, state, "T1") || violates(world, state, "T2");
-        Impact { acknowledged: (!committed.is_empty()).into(), ..Impact::losing(has_lost) }
-            .with(Service::Writes, log.high_watermark == log.end())
+    fn compared(&self) -> &impl Compared<Self> {
+        self
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -139,6 +114,38 @@ impl Protocol for Tiering {
 
     fn diagram(&self) -> &impl Diagram<Self> {
         self
+    }
+}
+
+impl Compared<Self> for Tiering {
+    fn role(&self, step: &Step) -> Role {
+        match step {
+            Step::Fetch(_)
+            | Step::Download(_)
+            | Step::StartTask
+            | Step::StartCopy
+            | Step::FinishCopy
+            | Step::Learn(_)
+            | Step::Expire
+            | Step::DeleteRemote
+            | Step::Apply(_) => Role::Due,
+            // The rules decide whether these can happen.
+            Step::DeleteLocal(_)
+            | Step::Land(_)
+            | Step::FailDownload(_)
+            | Step::FailCopy
+            | Step::RejectCopy
+            | Step::TimeOutCopy
+            | Step::FailDelete => Role::Optional,
+            _ => Role::Event,
+        }
+    }
+
+    fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
+        let (log, committed) = (state.actors.leader_log(), &state.actors.history.committed);
+        let has_lost = violates(world, state, "T1") || violates(world, state, "T2");
+        Impact { acknowledged: (!committed.is_empty()).into(), ..Impact::losing(has_lost) }
+            .with(Service::Writes, log.high_watermark == log.end())
     }
 }
 

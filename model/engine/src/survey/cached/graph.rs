@@ -8,6 +8,7 @@ use super::sleep::Awake;
 use super::{Node, Parts, Tables};
 use crate::comparison::{Builder, Graph, Kind, Reader, Scope, VIOLATIONS, Walker};
 use crate::limits::StopReason;
+use crate::outcome::Compared;
 use crate::reads::Reads;
 use crate::survey::space::{Expand, LabelSets, Space, Successors};
 use crate::world::{STATE_HASHER, WorldState};
@@ -87,7 +88,11 @@ impl<P: Reads> Walker for Cached<'_, P> {
                     continue;
                 }
                 let refuses = refusals.get(event.key(&node.parts), || {
-                    reader.world.protocol.refuses(state, tables.action(event), after.load(tables, &successor.parts))
+                    reader.world.protocol.compared().refuses(
+                        state,
+                        tables.action(event),
+                        after.load(tables, &successor.parts),
+                    )
                 });
                 if builder.add(kind, index, refuses, STATE_HASHER.hash_one(key)) {
                     states.push_back(successor.parts);
