@@ -2,6 +2,7 @@
 
 use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
+use fencepost_engine::protocol::Aim;
 use fencepost_registry::config::Question;
 use fencepost_registry::{GENERAL, Registry};
 
@@ -11,6 +12,20 @@ use crate::embedded::MODELS;
 
 fn release(name: &str) -> KafkaRelease {
     KafkaRelease::named(name).expect("a release")
+}
+
+#[test]
+fn the_controllers_traces_of_findings_are_the_violations_that_the_catalogue_names() {
+    let registry = Registry::builtin();
+    let goals = registry.protocols.iter().flat_map(|entry| &entry.goals);
+    let named: Vec<_> =
+        goals.filter_map(|goal| Some((goal.id.as_str().strip_prefix("controller/finding/")?, goal))).collect();
+    assert!(!named.is_empty());
+    for (name, goal) in named {
+        let finding = Bug::findings().find(|finding| finding.name == name).expect(name);
+        assert_eq!(goal.configuration, finding.configuration);
+        assert!(matches!(goal.aim, Aim::Violation(id) if id == finding.properties[0]), "{name}");
+    }
 }
 
 #[test]
