@@ -7,7 +7,6 @@ use fencepost_bugs::Harm;
 use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Kind;
 use fencepost_bugs::history::release_table;
-use fencepost_bugs::history::release_table;
 
 use crate::bugs::{DemoResult, Presence, in_words, lines, runs};
 use crate::render::bug::{same_cause, seen, tested};

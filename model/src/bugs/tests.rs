@@ -16,7 +16,7 @@ fn release(name: &str) -> KafkaRelease {
 
 #[test]
 fn the_controllers_traces_of_findings_are_the_violations_that_the_catalogue_names() {
-    let registry = Registry::builtin();
+    let registry = Registry::shipped();
     let goals = registry.protocols.iter().flat_map(|entry| &entry.goals);
     let named: Vec<_> =
         goals.filter_map(|goal| Some((goal.id.as_str().strip_prefix("controller/finding/")?, goal))).collect();

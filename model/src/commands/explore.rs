@@ -88,7 +88,7 @@ impl Arguments {
             let (instance, limits) = (registry.resolve(configuration)?, self.limits.without_signals());
             let watched = limits.clone();
             let _watchdog = Watchdog::start(&limits, move |_| search::report_stuck(&watched));
-            search::run(instance, limits, threads(None));
+            search::run(instance, limits, threads(None), registry);
             return Ok(0);
         }
         let folder = self.config.take_if(|name| Path::new(name).is_dir());

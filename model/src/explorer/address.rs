@@ -4,6 +4,7 @@ use std::io;
 use std::net::{SocketAddr, TcpListener, ToSocketAddrs};
 
 use fencepost_engine::path::Indices;
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 /// An error from opening the explorer's listening socket.
 #[derive(Debug, thiserror::Error)]
@@ -49,4 +50,10 @@ pub fn listen(text: &str) -> Result<(TcpListener, SocketAddr), ServeError> {
 #[must_use]
 pub fn page(address: SocketAddr, path: &Indices) -> String {
     if path.0.is_empty() { format!("http://{address}/") } else { format!("http://{address}/#/steps/{path}") }
+}
+
+/// The route of a configuration's explorer, relative to the server's root.
+pub(super) fn of_configuration(name: &str) -> String {
+    const RESERVED: &AsciiSet = &CONTROLS.add(b' ').add(b'#').add(b'%').add(b'?');
+    format!("explore/{}/", utf8_percent_encode(name, RESERVED))
 }

@@ -1,5 +1,7 @@
 //! The rows of the index: one per bug, with the findings first and by rank. A row's names work in the search and as addresses.
 
+use std::collections::HashMap;
+
 use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::history::release_table;
 use fencepost_bugs::names::normalized;
@@ -7,12 +9,12 @@ use fencepost_bugs::{Bug, Status};
 use fencepost_registry::Registry;
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 
 use super::catalogue::{Counterexample, Group};
 use super::manual;
-use crate::bugs::Presence;
+use crate::assessment::{Assessment, Given};
 use crate::route::{self, Design, NamedBug, Proposal, bugs_named, designs};
 
 /// The ranks of a row's names. A name that several rows share means the one with the lowest rank, as it does in the
@@ -92,10 +94,28 @@ pub(super) fn releases() -> Vec<KafkaRelease> {
     all
 }
 
-/// The releases under which the filter lists a finding.
-fn releases_of(finding: &Bug, all: &[KafkaRelease]) -> Vec<String> {
-    let is_absent = |release| matches!(Presence::recorded(finding, release), Presence::Absent(..));
-    all.iter().filter(|release| finding.affects(**release) && !is_absent(**release)).map(ToString::to_string).collect()
+/// The releases in which `findings --release` lists each bug that it reports.
+fn releases_by_bug(all: &[KafkaRelease]) -> HashMap<&'static str, Vec<String>> {
+    let mut by_bug = HashMap::<_, Vec<_>>::new();
+    for release in all {
+        for entry in Assessment::new([*release; 2], &Given::default(), &|_| true).entries {
+            by_bug.entry(entry.bug.name).or_default().extend((!entry.is_absent()).then(|| release.to_string()));
+        }
+    }
+    by_bug
+}
+
+/// The errors, requests and settings that a bug's run names, since users search for what they see.
+fn identifiers(entry: &Counterexample, registry: &Registry) -> String {
+    let timeline = entry.shown(registry).ok().and_then(|run| run.instance.timeline(&run.path));
+    let texts = timeline.iter().flat_map(|timeline| &timeline.frames).flat_map(|frame| {
+        let events = frame.scene.events.iter().map(|event| &event.text);
+        [&frame.action].into_iter().chain(&frame.scene.action).chain(events)
+    });
+    let words = texts.flat_map(|text| text.split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter)));
+    let is_identifier = |word: &&str| word.chars().skip(1).any(|letter| letter.is_uppercase() || "._".contains(letter));
+    let unique: IndexSet<_> = words.map(|word| word.trim_end_matches('.')).filter(is_identifier).collect();
+    Vec::from_iter(unique).join(" ")
 }
 
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
@@ -137,6 +157,7 @@ pub(super) fn bugs<'a>(
     registry: &Registry,
 ) -> Vec<IndexRow<'a>> {
     let releases = releases();
+    let assessed = releases_by_bug(&releases);
     let mut by_bug = IndexMap::<&str, Vec<_>>::new();
     for entry in entries {
         by_bug.entry(&entry.bug).or_default().push(entry);
@@ -152,18 +173,24 @@ pub(super) fn bugs<'a>(
             words: words.chain(finding.related.iter().copied()).collect::<Vec<_>>().join(" "),
             link: manual::link(finding),
             page: Some(manual::link(finding)),
-            releases: releases_of(finding, &releases),
+            releases: assessed.get(finding.name).cloned().unwrap_or_default(),
             counterexamples: by_bug.shift_remove(finding.name).unwrap_or_default(),
             ..IndexRow::new(Group::Finding, finding.name, finding.title, finding.protocol)
         });
     }
     all.extend(by_bug.into_values().map(|counterexamples| {
         let first = counterexamples[0];
+        let bug = first.named.as_ref().map(|named| named.known);
+        let words = bug
+            .filter(|_| complete)
+            .map(|bug| [bug.impact, bug.mistake.unwrap_or_default(), &identifiers(first, registry)].join(" "));
+        let listed_in = bug.and_then(|bug| assessed.get(bug.name)).cloned();
         IndexRow {
             impact: first.finding.map(|finding| finding.impact),
             symptoms: first.finding.map_or(&[], |finding| &finding.symptoms),
+            words: words.unwrap_or_default(),
             page: first.finding.map(manual::link),
-            releases: releases_of_design(first, &releases),
+            releases: listed_in.unwrap_or_else(|| releases_of_design(first, &releases)),
             counterexamples,
             ..IndexRow::new(first.group, &first.name, &first.title, &first.protocol)
         }
@@ -173,7 +200,7 @@ pub(super) fn bugs<'a>(
         impact: Some(bug.impact.trim_end_matches('.')),
         words: bug.names.join(" "),
         link: format!("index.html#search={}", normalized(bug.name)),
-        releases: releases.iter().filter(|release| bug.affects(**release)).map(ToString::to_string).collect(),
+        releases: assessed.get(bug.name).cloned().unwrap_or_default(),
         ..IndexRow::new(Group::History, bug.name, bug.title, bug.protocol)
     }));
     for bug in &mut all {

@@ -7,7 +7,7 @@ use fencepost_bugs::KafkaRelease;
 use fencepost_engine::program;
 use fencepost_engine::timeline;
 use fencepost_registry::OWN_MODEL;
-use fencepost_registry::config::Question;
+use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 use minijinja::syntax::SyntaxConfig;
@@ -17,7 +17,7 @@ use minijinja::{Environment, UndefinedBehavior, Value, context};
 use super::catalogue::{Counterexample, Group, Sides};
 use super::own::PlainRun;
 use super::report::Headline;
-use super::{index, manual};
+use super::{address, index, manual};
 use crate::bugs::Setup;
 use crate::cause::{Diagnoser, Diagnosis, Fix, Length, ViolatingPath};
 use crate::check::scope::{Standing, Unviolated};
@@ -163,6 +163,7 @@ impl<'a> Pages<'a> {
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,
+            explorer => format!("explore/{}{}/#/steps/{path}", entry.slug, if entry.has_story() { "--story" } else { "" }),
             harms => vec![context! { step => verdict.since, name => verdict.name }],
             sheet => Serde(timeline.sheet(property, fix.map(|fix| &fix.timeline), &|step| step == mistake.step)),
         }];
@@ -171,7 +172,16 @@ impl<'a> Pages<'a> {
                 fix.timeline.sheet(property, Some(&timeline), &|_| true),
                 self.left(violating, fix, sides, cause.is_some()),
             );
-            context! { is_fixed => true, harms, sheet => Serde(sheet) }
+            let explorer = self.1.configure(&question_of(violating, fix)).ok().map(
+                |ResolvedConfig { instance: fixed, .. }| {
+                    format!(
+                        "{}#/steps/{}",
+                        address::of_configuration(fixed.name()),
+                        fixed.replayed(&instance.script(&path))
+                    )
+                },
+            );
+            context! { is_fixed => true, explorer, harms, sheet => Serde(sheet) }
         }));
         let fixed = fix.map(|fix| {
             let standing = |(instance, flags): &(Arc<dyn ModelInstance>, _)| {
@@ -212,15 +222,9 @@ impl<'a> Pages<'a> {
     /// that of the counterexample.
     fn left(&self, violating: ViolatingPath<'_>, fix: &Fix, sides: Sides, names_causes: bool) -> Vec<Value> {
         let cause_of = |id: &str| {
-            let own = violating.instance.question();
-            let mut question = fix.outcome.as_ref().map_or(own, |(instance, _)| instance.question()).clone();
-            if fix.outcome.is_none() {
-                let base = Name { variant: "fixed", mutant: None, ..question.parts() }.to_string();
-                question = Question { base, rules: Vec::new(), ..question };
-            }
             let diagnoser = Diagnoser::quick(self.1);
             Some(diagnoser.diagnose(&diagnoser.case(
-                question,
+                question_of(violating, fix),
                 violating.instance.find_property(id).ok()?,
                 &violating.instance.script(violating.path),
             )?))
@@ -234,6 +238,19 @@ impl<'a> Pages<'a> {
             context! { step => one.since, name => one.name, statement => one.statement, text, why }
         });
         explained.collect()
+    }
+}
+
+/// The design of a page's second run.
+fn question_of(violating: ViolatingPath<'_>, fix: &Fix) -> Question {
+    if let Some((instance, _)) = &fix.outcome {
+        return instance.question().clone();
+    }
+    let own = violating.instance.question();
+    Question {
+        base: Name { variant: "fixed", mutant: None, ..own.parts() }.to_string(),
+        rules: Vec::new(),
+        ..own.clone()
     }
 }
 

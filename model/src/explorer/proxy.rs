@@ -94,7 +94,7 @@ impl View {
             let searched = found.violations.get(&index).map(|(path, is_shortest)| {
                 (path.clone(), if *is_shortest { "the shortest" } else { "from a random walk" })
             });
-            let paths = searched.into_iter().chain(own.map(|path| (path, "on the opened path")));
+            let paths = searched.into_iter().chain(own.map(|path| (path, "on the stored path")));
             let title = self.instance.property_title(property.id);
             if let Some((path, source)) = paths.min_by_key(|(path, _)| path.steps()) {
                 let words = format!("\u{26a0}\u{fe0f} Counterexample found at step {} ({source})", path.steps());
@@ -108,7 +108,8 @@ impl View {
             "model": self.heading(),
             "done": found.is_complete(),
             "running": found.is_running(),
-            "state_count": found.progress.generated,
+            // A symbolic search does not count its steps.
+            "state_count": (found.progress.generated >= found.progress.unique).then_some(found.progress.generated),
             "unique_state_count": found.progress.unique,
             "max_depth": found.progress.depth,
             "recent_path": found.words(),

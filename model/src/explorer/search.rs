@@ -12,12 +12,13 @@ use std::time::{Duration, Instant};
 
 use fencepost_engine::limits::{Limits, Progress, StopReason};
 use fencepost_engine::path::Indices;
-use fencepost_registry::ModelInstance;
+use fencepost_registry::{ModelInstance, Registry};
 use indicatif::HumanCount;
 use serde::{Deserialize, Serialize};
 
 use super::backend::{exit_with_input, spawn};
 use crate::check::Options;
+use crate::check::effects::idle_rules;
 use crate::check::progress::Watcher;
 use crate::check::schedule::{Item, execute};
 use crate::check::scope::{Standing, Unviolated};
@@ -75,7 +76,7 @@ impl Watcher for Sender {
 }
 
 /// The child's side.
-pub(crate) fn run(instance: Arc<dyn ModelInstance>, limits: Limits, threads: usize) {
+pub(crate) fn run(instance: Arc<dyn ModelInstance>, limits: Limits, threads: usize, registry: &Registry) {
     exit_with_input();
     let weight = Matrix::embedded(instance.model()).row(instance.name()).map_or(u64::MAX, |row| row.unique);
     let items = [Item { protocol: instance.model(), instance, row: None, weight }];
@@ -92,12 +93,17 @@ pub(crate) fn run(instance: Arc<dyn ModelInstance>, limits: Limits, threads: usi
     if let Some(cut) = results.cut() {
         return send(&Event::End(End::Cut(cut)));
     }
+    let idle = match idle_rules(instance.question(), registry, &options.limits) {
+        Ok(sentences) => sentences,
+        Err(cut) => return send(&Event::End(End::Cut(cut))),
+    };
     let rest = Unviolated::of(instance, counted).expect("the search was not cut short");
     let scope =
         if rest.sampled { "Random walks took only a sample of the states." } else { "Every state was checked." };
-    let sentences = [vec![scope.to_owned()], rest.warnings(&|_| true)].concat().join(" ");
-    let doubts =
-        rest.exercised.iter().chain(&rest.not_exercised).map(|id| ((*id).to_owned(), doubt(&rest.standing(id), "")));
+    let untested = (!idle.is_empty()).then(|| "Not tested under your rule".to_owned());
+    let sentences = [idle, vec![scope.to_owned()], rest.warnings(&|_| true)].concat().join(" ");
+    let ids = rest.exercised.iter().chain(&rest.not_exercised);
+    let doubts = ids.map(|id| ((*id).to_owned(), doubt(&rest.standing(id), "").or_else(|| untested.clone())));
     send(&Event::End(End::Complete(sentences, doubts.collect())));
 }
 

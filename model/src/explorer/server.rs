@@ -7,7 +7,9 @@
 //! | `/finding-NAME.html` | a finding's page of the manual |
 //! | `/explore/SLUG/...` | Stateright's routes for its configuration, and `.stop`; the page opens at the run's last state |
 //! | `/explore/SLUG--story/...` | the same for the path on the page, if that is not the shortest one |
-//! | `/...` | the same for the configuration on the command line; without one, `/` is the index |
+//! | `/explore/CONFIGURATION/...` | the same for any configuration, with its bounds and rules in its name |
+//! | `/...` | the same for the configuration on the command line |
+//! | `/` | a redirect to that configuration's own address, so that a copied link names it; without one, the index |
 //!
 //! In place of a slug, any name or title of a bug redirects to that slug.
 //!
@@ -35,7 +37,7 @@ use super::pages::{Mode, Pages};
 use super::proxy::View;
 use super::report::Headline;
 use super::search::{LimitFlags, Search};
-use super::{index, manual};
+use super::{address, index, manual};
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{NamedBug, Violation, bugs_named};
 
@@ -147,10 +149,14 @@ impl Site<'_> {
 
     fn find<'r>(&mut self, route: &'r str) -> Result<Resource<'r>, RenderError> {
         if let Some(root) = self.root.clone().filter(|_| is_explorers(route)) {
-            return Ok(Resource::Explorer(root, route));
+            return Ok(match route {
+                "" => Resource::Moved(format!("/{}", address::of_configuration(root.instance.name()))),
+                _ => Resource::Explorer(root, route),
+            });
         }
         if let Some(rest) = route.strip_prefix("explore/") {
-            let Some((slug, inner)) = rest.split_once('/').filter(|(_, inner)| is_explorers(inner)) else {
+            let mut splits = rest.match_indices('/').map(|(at, _)| (&rest[..at], &rest[at + 1..]));
+            let Some((slug, inner)) = splits.find(|(_, inner)| is_explorers(inner)) else {
                 // Stateright's page needs the last slash.
                 return Ok(match self.view(rest)? {
                     Some(_) => Resource::Moved(format!("/{route}/")),
@@ -202,12 +208,14 @@ impl Site<'_> {
     }
 
     fn view(&mut self, slug: &str) -> Result<Option<Rc<View>>, RenderError> {
-        if let Some(view) = self.views.get(slug) {
+        if let Some(view) = self.root.as_ref().filter(|root| root.instance.name() == slug).or(self.views.get(slug)) {
             return Ok(Some(Rc::clone(view)));
         }
         let view = if let Some(PlainRun { instance, path, title, .. }) = self.plain.iter().find(|run| run.slug == slug)
         {
             View { instance: instance.clone(), path: path.clone(), property: None, title: Some(title.clone()) }
+        } else if let Some(instance) = slug.contains('/').then(|| self.registry.resolve(slug).ok()).flatten() {
+            View { instance, path: Indices(vec![0]), property: None, title: None }
         } else {
             let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
                 return Ok(None);

@@ -152,6 +152,11 @@ test("the index starts with all findings by rank, and filters them", async () =>
     assert.deepEqual(await has(), ["early-stamp"]);
     await page.selectOption("[name=release]", "4.4.0");
     assert.deepEqual(await has(), ["deleted-replica-elected", "early-stamp"]);
+    const filtered = await shown();
+    await page.goto("about:blank").then(() => page.goto(`${GALLERY}index.html#release=4.4.0`));
+    assert.deepEqual(await shown(), filtered);
+    await page.selectOption("[name=protocol]", "fencing");
+    assert.match(page.url(), /#release=4.4.0&protocol=fencing$/);
   });
 });
 
@@ -172,6 +177,34 @@ test("a page opens its own steps in Stateright's explorer", async (t) => {
     assert.deepEqual(await page.locator(".frame.current .row.stopped .name b").allTextContents(), ["B", "C", "E"]);
     await page.getByRole("link", { name: "Stateright's explorer" }).click();
     await page.locator(".path-list", { hasText: "the operator cancels the reassignment" }).waitFor();
+  });
+});
+
+test("the link to the explorer keeps the step and the fix, and the panel judges that path", async (t) => {
+  const { url } = await explore(t);
+  for (const [hash, design, verdict] of [["8", "kafka-4.2", /violates owner-commit/], ["7", "kafka-4.2", /./], ["8-fixed", "rule.", /violates no property/]]) {
+    await withPage(`${url}kip-1251.html#step-${hash}`, async (page) => {
+      await page.getByRole("link", { name: "Stateright's explorer" }).click();
+      await page.locator("#verdict", { hasText: verdict }).waitFor();
+      const command = await page.innerText("#command");
+      assert(command.includes(design), command);
+      assert.equal(command.split(" ").at(-1).split("/").length - 1, parseInt(hash));
+    });
+  }
+});
+
+test("the index finds a bug by what its users see", async () => {
+  await withPage(`${GALLERY}index.html`, async (page) => {
+    for (const [words, name] of [
+      ["STALE_MEMBER_EPOCH", "KIP-1251"],
+      ["OffsetsForLeaderEpoch", "KAFKA-6361"],
+      ["LogTruncationException", "KAFKA-7747"],
+      ["delete.retention.ms", "KAFKA-4545"],
+      ["https://issues.apache.org/jira/browse/KAFKA-6361?focusedCommentId=1", "KAFKA-6361"],
+    ]) {
+      await page.fill("[name=search]", words);
+      assert(await page.locator(`tr[data-name="${name}"]`).isVisible(), words);
+    }
   });
 });
 

@@ -107,6 +107,25 @@ test("the address: an open tab notices a stopped server and an edited question",
   }, FAILED_REQUESTS), FAILED_REQUESTS);
 });
 
+test("the address: it names its configuration, which any server opens", async (t) => {
+  const first = await explore(t, LATE_COMMIT, "--set", "members=3");
+  const route = new URL((await fetch(first.url)).url).pathname;
+  assert.equal(route, `/explore/${LATE_COMMIT}:members=3/`);
+  const { url } = await explore(t, "replication/kafka-4.4/fast-fail-over");
+  await withPage(new URL(`${route}#/steps/0/1`, url).href, async (page) => {
+    await page.locator("#command", { hasText: /show .?fencing.*members=3.* --path 0\/1$/ }).waitFor();
+    assert.match(await page.title(), /^fencing.*members=3$/);
+  });
+});
+
+test("the search: a rule that takes no effect earns no pass", async (t) => {
+  await withPage((await explore(t, "replication/4.4/fast-fail-over", "--rule", "KIP-903=undone")).url, async (page) => {
+    await page.click("#run");
+    await progress(page, /^Done in .* took no effect/);
+    assert.doesNotMatch(await page.textContent("#others"), /Safety holds/);
+  });
+});
+
 test("the address: a story that passes is found by its title, and takes no bug's name", async (t) => {
   const story = (title) => `title: ${title}\nconfiguration: replication/4.4\nsteps: [{produce: A}]`;
   const { url } = await explore(t, questions(t, { "a.yaml": story("Giraffe 日本語"), "b.yaml": story("lost ack") }));

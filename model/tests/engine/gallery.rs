@@ -89,6 +89,24 @@ fn the_questions_of_a_gallery_share_its_time_limit() {
     linked_pages(&folder, ". --time-limit 1", 4, &["rebalance-timer was cut short (time limit)"]);
 }
 
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_release_filter_lists_the_bugs_that_findings_lists() {
+    let folder = Folder::new();
+    expect(&folder, "gallery --out pages", 0, &[]);
+    let index = fs::read_to_string(folder.0.path().join("pages/index.html")).expect("the index is written");
+    for release in ["3.9.2", "4.3.1", "4.4.0"] {
+        expect(&folder, &format!("findings --release {release} --json r.json"), 0, &[]);
+        let report = &folder.report()["releases"][0];
+        let bugs = ["findings", "fixed_later", "unfixed", "known_limits"].map(|key| report[key].as_array().expect(key));
+        for name in bugs.into_iter().flatten().map(|bug| bug["name"].as_str().expect("a name")) {
+            let (_, row) = index.split_once(&format!("<tr data-name=\"{name}\"")).expect(name);
+            let releases = row.split("data-release=\"").nth(1).and_then(|rest| rest.split('"').next()).expect(name);
+            assert!(releases.split(' ').any(|one| one == release), "{name} is hidden under {release}");
+        }
+    }
+}
+
 /// `FENCEPOST_BLESS=1` writes them.
 #[test]
 fn the_manual_has_the_current_pages_and_they_need_nothing_else() {

@@ -32,10 +32,12 @@ function enableFilters(form) {
   }));
   const releases = all("[name=release] option").map((option) => option.textContent ?? "");
   const filter = () => {
-    const { search, ...choices } = Object.fromEntries(new FormData(form));
-    const key = nameKey(String(search));
+    const { search: typed, ...choices } = Object.fromEntries(new FormData(form));
+    // A ticket's address stands for its id.
+    const search = String(typed).replace(/https?:\/\/\S*?\b((?:KAFKA|KIP)-\d+)\S*/gi, "$1");
+    const key = nameKey(search);
     // An id can have any separator, but "Kafka 3.9" is a release.
-    const query = String(search).toLowerCase().replace(/\b(kip|kafka|pr)[-_ ]*(\d+)(?![.\d])/g, "$1-$2");
+    const query = search.toLowerCase().replace(/\b(kip|kafka|pr)[-_ ]*(\d+)(?![.\d])/g, "$1-$2");
     const words = query.split(/\s+/).filter(Boolean);
     for (const { row, home, text, ranks } of rows) {
       const chosen = Object.entries(choices).every(([name, value]) => !value || row.dataset[name]?.split(" ").includes(String(value)));
@@ -62,12 +64,13 @@ function enableFilters(form) {
     }
     all("#count")[0].textContent = `${shown.length + runs.filter((run) => !run.hidden).length} of ${rows.length + runs.length}`;
   };
+  const fields = /** @type {HTMLInputElement[]} */ (all("[name]", form));
   const readAddress = () => {
-    form.search.value = new URLSearchParams(location.hash.slice(1)).get("search") ?? "";
+    for (const field of fields) field.value = new URLSearchParams(location.hash.slice(1)).get(field.name) ?? "";
     filter();
   };
   form.addEventListener("input", () => {
-    history.replaceState(null, "", `#${new URLSearchParams(form.search.value && { search: form.search.value })}`);
+    history.replaceState(null, "", `#${new URLSearchParams(fields.filter(({ value }) => value).map(({ name, value }) => [name, value]))}`);
     filter();
     scrollTo(0, 0);
   });
@@ -179,10 +182,18 @@ function enableSteps(screen) {
     if (isAnchor) history.replaceState(null, "", hash(step, isFixed));
     const mistake = readAddress();
     const [run, here] = [runs[Number(isFixed)], hash(step, isFixed)];
+    const hasFocus = Boolean(document.activeElement?.closest(".steps"));
     const scrolled = all(".run.current .steps")[0]?.scrollTop ?? 0;
     for (const one of runs) one.classList.toggle("current", one === run && !mistake);
     for (const part of all("[data-at]")) part.classList.toggle("current", `#${part.dataset.at}` === here && !mistake);
     const links = { back: hash(step - 1, isFixed), next: hash(step + 1, isFixed), "as-is": hash(step, false), "with-fix": hash(step, true) };
+    for (const link of all("#explorer")) {
+      const { explorer = "" } = run.dataset;
+      // The other design's path ends before the first step that cannot happen in it.
+      const later = explorer.slice(explorer.indexOf("#")).split("/").length - 3 - step;
+      link.hidden = !explorer;
+      link.setAttribute("href", later > 0 ? `${explorer}?offset=${later}` : explorer);
+    }
     for (const [id, target] of Object.entries(links)) document.getElementById(id)?.setAttribute("href", target);
     for (const link of all(".steps a, #as-is, #with-fix")) link.setAttribute("aria-current", String(link.getAttribute("href") === here));
     [problem.hidden, all("#controls")[0].hidden] = [!mistake, Boolean(mistake)];
@@ -191,6 +202,7 @@ function enableSteps(screen) {
       return problem.scrollIntoView({ block: "nearest" });
     }
     all(".steps", run)[0].scrollTop = scrolled;
+    if (hasFocus) all(".steps a", run)[step].focus({ preventScroll: true });
     reveal(run, step, isAnchor || !location.hash ? "never" : isLink ? "for both" : "for the step");
   };
 

@@ -121,6 +121,13 @@ function enableExplorer(app) {
     const names = step.properties.filter((/** @type {any} */ one) => one.discoveryPath).map((/** @type {any} */ one) => one.name);
     return names.length > 0 ? `[⚠️ violates ${names.join(", ")}] ` : step.path ? "[no violation] " : "";
   };
+  /** @type {(step: any) => string} */
+  stateright.verdict = (step) => {
+    /** @type {any[]} */
+    const results = step.pathSteps().flatMap((/** @type {any} */ one) => one.properties);
+    const names = new Set(results.filter((one) => one.discoveryPath).map((one) => one.name));
+    return names.size > 0 ? `⚠️ This path violates ${[...names].join(", ")}.` : "This path violates no property.";
+  };
   for (const name of ["getProperty", "getPropertyForState"]) {
     const original = stateright[name];
     stateright[name] = (/** @type {string[]} */ [, title, path, words], /** @type {unknown} */ rest) => ({
@@ -158,9 +165,10 @@ function enableExplorer(app) {
       if (text === shown) return;
       shown = text;
       const json = JSON.parse(text);
-      const status = { ...new stateright.Status(json), model: json.model, progress: json.recent_path, isRunning: json.running };
+      const status = { ...new stateright.Status({ ...json, state_count: json.state_count ?? "not counted" }), model: json.model, progress: json.recent_path, isRunning: json.running };
       if (json.unique_state_count === 0) status.stateCount = status.uniqueStateCount = status.maxDepth = "not counted yet";
       app.status(status);
+      document.title = json.model;
     } catch (error) {
       const problem = error instanceof Problem ? error : new Problem(String(error), {}, "stopped");
       shown = "";
