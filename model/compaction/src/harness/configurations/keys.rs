@@ -35,6 +35,7 @@ impl Tunable for Compaction {
         self.setting.bounds
     }
 
+    #[expect(clippy::too_many_lines, reason = "it is a table")]
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { crashes, producers, clock, expiry, altered, .. } = *bounds;
         let cuts_below = bounds.truncations > 0 && !bounds.above_watermark;
