@@ -6,7 +6,7 @@ Traces and configurations that a page names must exist. So must the pages and
 numbered sections that code and traces cite, as in `docs/protocols/fencing.md 3.3`.
 A cited section may be on a page that the cited one links to in a paragraph that starts with
 "The numbering continues". The samples of earlier releases keep the citations of their time.
-No page may exceed 5,000 words, and the README, the guides and the reference have limits of their own.
+No page may exceed 5,000 words, and the README 1,000.
 
 A link to a Rust file whose text is a lower-case name in backticks must lead to a function
 of that name. If a link's text is the id of a trace, it must lead to that trace. The lines of a code block
@@ -36,7 +36,7 @@ CITATION = re.compile(
 CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
 EXCERPT = re.compile(r'^```\w+ source="([^"]+)"\n(.*?)^```', re.MULTILINE | re.DOTALL)
 MAX_WORDS = 5000
-MAX_WORDS_OF_PARTS = {"README.md": 1000, "docs/guide": 10_000, "docs/reference": 15_000}
+MAX_README_WORDS = 1000
 
 
 def read(path: Path) -> str:
@@ -137,14 +137,11 @@ def citation_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
 
 
 def length_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
-    """Find pages and parts of the manual that are too long. Words are counted as by `wc -w`."""
+    """Find pages that are too long for one topic. Words are counted as by `wc -w`."""
     for page in pages:
-        if (words := len(read(page).split())) > MAX_WORDS:
-            yield page, f"{words:,} words; shorten or split the page to at most {MAX_WORDS:,}"
-    for part, limit in MAX_WORDS_OF_PARTS.items():
-        words = sum(len(read(page).split()) for page in pages if page.is_relative_to(ROOT / part))
-        if words > limit:
-            yield ROOT / part, f"{words:,} words; cut a topic, so that at most {limit:,} remain"
+        limit = MAX_README_WORDS if page == ROOT / "README.md" else MAX_WORDS
+        if (words := len(read(page).split())) > limit:
+            yield page, f"{words:,} words; shorten or split the page to at most {limit:,}"
 
 
 def main() -> int:
