@@ -29,8 +29,8 @@ pub(crate) fn configuration(
         }
         return Ok(Some(design));
     };
-    let name_of =
-        |table: usize, column| kip.tables[table].column(column).expect("a KIP has it").instance.name().to_owned();
+    let instance_of = |table: usize, column| &kip.tables[table].column(column).expect("a KIP has it").instance;
+    let name_of = |table, column| instance_of(table, column).name().to_owned();
     if let (None, Some(column)) = (violates, column) {
         let design = name_of(0, column);
         warn(&format!("--column {column} of {} is {design}", kip.name));
@@ -55,8 +55,8 @@ pub(crate) fn configuration(
     };
     let changes = overrides.applied_to(Question::default(), None);
     let fails = |column: &Column| {
-        let question = Question::parse(&name_of(table, *column)).map(|own| overrides.applied_to(own, None));
-        question.and_then(|question| registry.configure(&question)).is_ok_and(|config| {
+        let question = overrides.applied_to(instance_of(table, *column).question().clone(), None);
+        registry.configure(&question).is_ok_and(|config| {
             let (counted, _) = Search::start(limits).count(config.instance.as_ref(), Some(property));
             counted.cut.is_some() || counted.failed >> property & 1 == 1
         })
