@@ -17,13 +17,15 @@ use crate::replay::presence::Presence;
 use crate::replay::verdict::Verdict;
 use crate::targets::Feature;
 
+pub(crate) const KIP_1251: &str = "KIP-1251";
+
 /// The KIPs that a report covers. A target that breaks the promise beside one breaks that KIP, whatever its bug is.
 const KIPS: [(&str, Option<Promise>); 5] = [
     ("KIP-101", None),
     ("KIP-279", None),
     ("KIP-320", None),
     ("KIP-534", Some(Promise::RetentionHonoured)),
-    ("KIP-1251", None),
+    (KIP_1251, None),
 ];
 
 /// What the command line has asked of the target.

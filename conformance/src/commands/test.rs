@@ -38,10 +38,11 @@ use crate::assessment::promises::Judged;
 use crate::assessment::{Assessment, Requirements, Tested};
 use crate::bootstrap::Cluster;
 use crate::fuzz::campaign::{COMPARISONS, LOG_PROMISES};
-use crate::judges::{Mode, Output};
+use crate::judges::Mode;
 use crate::replay::bugs::is_exported;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
+use crate::saving::Output;
 use crate::targets::implementation::Launcher;
 use crate::targets::{Fault, FaultKind};
 

@@ -17,7 +17,6 @@ mod run;
 mod shrink;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -35,6 +34,7 @@ use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::fuzz::Workload;
 use crate::replay::harms::{Digest, Harms};
+use crate::saving::Output;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
 
@@ -125,13 +125,6 @@ impl Mode {
     pub(crate) fn protocol(&self) -> Protocol {
         self.workload.protocol()
     }
-}
-
-/// Where a run saves its failures.
-pub(crate) struct Output<'a> {
-    pub(crate) folder: &'a Path,
-    /// One message for each file that could not be written.
-    pub(crate) errors: Vec<String>,
 }
 
 /// What differs if the target is a broker's address.

@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
-use fencepost_run::write_new_file;
-
 use super::file::{self, Saved};
 use super::shrink::shrink;
-use super::{End, Example, Judge, Novelty, Observed, Output, Planned, Stage};
+use super::{End, Example, Judge, Novelty, Observed, Planned, Stage};
 use crate::assessment::promises::{Breach, Judged, PromiseResult};
 use crate::replay::harms::{ANY_HISTORY, Harms, history_name};
+use crate::saving::Output;
 use crate::targets::Fault;
 
 /// A broker's assignor can depend on the random topic ids. If half of them hide a bug, it then passes once in 65,536 runs.
@@ -213,16 +212,4 @@ pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
     }
     judged.gap = judged.gap.or(gap);
     Judged { file: Some(saved.path.display().to_string()), ..judged }
-}
-
-impl Output<'_> {
-    /// Writes `history-NAME.yaml`, and never replaces another file.
-    pub(crate) fn save(&mut self, name: &str, text: &str) -> Option<String> {
-        let path = self.folder.join(format!("history-{name}.yaml"));
-        let written = write_new_file(&path, text);
-        written
-            .map_err(|error| self.errors.push(format!("cannot write {}: {error}", path.display())))
-            .ok()
-            .map(|it| it.display().to_string())
-    }
 }

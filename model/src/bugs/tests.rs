@@ -18,8 +18,9 @@ fn release(name: &str) -> KafkaRelease {
 fn the_controllers_traces_of_findings_are_the_violations_that_the_catalogue_names() {
     let registry = Registry::shipped();
     let goals = registry.protocols.iter().flat_map(|entry| &entry.goals);
-    let named: Vec<_> =
-        goals.filter_map(|goal| Some((goal.id.as_str().strip_prefix("controller/finding/")?, goal))).collect();
+    let named: Vec<_> = goals
+        .filter_map(|goal| Some((goal.id.as_str().strip_prefix("replication/controller/model/finding/")?, goal)))
+        .collect();
     assert!(!named.is_empty());
     for (name, goal) in named {
         let finding = Bug::findings().find(|finding| finding.name == name).expect(name);

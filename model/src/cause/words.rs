@@ -22,7 +22,7 @@ impl Diagnosis {
         let (short, long) = match (cause, cause.reported_finding()) {
             _ if self.came_later => (format!("a cause {LATER}"), format!("{violated} in the model, in a way {LATER}")),
             (_, Some(finding)) => {
-                let title = cause.limit().map_or(finding.title, |limit| limit.cause);
+                let title = cause.limit().map_or(finding.title, |limit| limit.title);
                 (format!("finding {}", finding.name), format!("Known finding {}: {title}", finding.name))
             }
             (Cause::FixedInKafka(bug, _), _) => {
@@ -35,7 +35,7 @@ impl Diagnosis {
             }
             (Cause::Limit(limit), _) => {
                 let name = if limit.is_reported() { format!(" [{}]", limit.name) } else { String::new() };
-                (format!("a known limit. {}", limit.cause), format!("Known limit: {}{name}", limit.cause))
+                (format!("a known limit. {}", limit.title), format!("Known limit: {}{name}", limit.title))
             }
             (Cause::Permitted(when), _) => {
                 (format!("Kafka permits that {when}"), format!("Permitted by the settings: {violated} {when}"))
@@ -102,7 +102,7 @@ impl CauseKeys {
             came_later: diagnosis.came_later.then_some(true),
             finding: known.reported_finding().map(|finding| finding.name.to_owned()),
             kafka_bug: bug.map(|bug| bug.name.to_owned()),
-            known_limit: known.limit().map(|limit| limit.cause.to_owned()),
+            known_limit: known.limit().map(|limit| limit.title.to_owned()),
             permitted: known.permitted().map(str::to_owned),
         }
     }

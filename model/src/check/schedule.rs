@@ -4,6 +4,7 @@
 //! If some have an unknown size, each gets a short search first. The results do not depend on the number of threads.
 
 use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
@@ -14,7 +15,7 @@ use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Tier;
 use fencepost_engine::runs::{Counted, Order, Shortest};
 use fencepost_engine::search::Labels;
-use fencepost_engine::survey::{Request, Strategy};
+use fencepost_engine::survey::{Request, SearchResult, Strategy};
 use fencepost_engine::symbolic::Findings;
 use fencepost_registry::ModelInstance;
 
@@ -335,8 +336,16 @@ fn run(
         label_states: full.or(smoke).unwrap_or(0),
         ..*request
     };
-    let states = instance.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
-    let survey = states.map(|states| states.survey(&request));
+    // A cached search starts the actors while it is built, and that can fail like any step.
+    let survey = if let Ok(states) = catch_unwind(AssertUnwindSafe(|| instance.state_space())) {
+        states
+            .filter(|states| engine != Engine::Stateright || states.is_unlimited())
+            .map(|states| states.survey(&request))
+    } else {
+        let mut failed = SearchResult::default();
+        failed.cut = Some(StopReason::Panicked);
+        Some(failed)
+    };
     let mut results = if let Some(survey) = &survey {
         collect(reporter.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {

@@ -364,7 +364,7 @@ fn description(entry: &Entry) -> String {
         sentences.push(format!("The cause also violates {}.", others.join(", ")));
     }
     sentences
-        .extend(cause.similar_limit(case).map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
+        .extend(cause.similar_limit(case).map(|limit| format!("That may only delay a known limit: {}", limit.title)));
     sentences.join(" ")
 }
 

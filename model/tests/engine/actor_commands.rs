@@ -181,7 +181,7 @@ fn timers_that_agree_with_the_list_pass() {
     for registry in registries() {
         for name in RIGHT {
             let name = format!("clock/{name}/three");
-            assert_eq!(exit_code(&registry, &Folder::new(), &["check", &name]), 0, "{name}");
+            assert_eq!(exit_code(&registry, &Folder::new(), &["check", &name, "--unconditional"]), 0, "{name}");
         }
     }
 }

@@ -14,7 +14,7 @@ fn a_wrong_word_or_file_leads_to_the_right_one() {
         with_files(&[("server.properties", "acks=1"), ("q.yaml", "configuration: KIP-1251\nexpect: {loss: holds}")]);
     expect(&folder, "show KIP-279 --format yaml > trace.yaml", 0, &[]);
     for (arguments, advice) in [
-        ("check KIP-279 --set elections=2", "are chosen, preferred, unclean and epochs"),
+        ("check KIP-279 --set elections=2", "are preferred, chosen, unclean and epochs"),
         ("hunt fencing/4.4 --set consumers=2", "did you mean members?"),
         ("check KIP-320 --set consumers=2", "the consumer model always has one"),
         ("replay", "a command of fencepost-conformance"),

@@ -74,8 +74,7 @@ impl Reads for Toy {
 #[test]
 fn the_audit_catches_each_kind_of_wrong_declaration() {
     let audit = |space: fn(&Toy) -> StateSpace, hidden| {
-        let mut toy = Toy::new(Rule::Careless, 2);
-        toy.peeks = Some(hidden);
+        let toy = Toy::peeking(hidden);
         space(&toy).audit(usize::MAX, false)
     };
     let states = audit(StateSpace::uncached, Hidden::Nothing).expect("nothing is cached");
@@ -97,8 +96,7 @@ fn the_audit_catches_each_kind_of_wrong_declaration() {
 #[test]
 fn a_counterexample_from_a_wrong_declaration_is_not_reported() {
     let search = |hidden| {
-        let mut toy = Toy::new(Rule::Careless, 2);
-        toy.peeks = Some(hidden);
+        let toy = Toy::peeking(hidden);
         let survey = StateSpace::cached(&toy).survey(&Request::new(&Limits::default(), &Silent));
         (survey.cut, survey.violation(0).map(|path| path.steps()))
     };

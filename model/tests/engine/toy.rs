@@ -59,7 +59,7 @@ pub(crate) enum Rule {
 #[derive(Clone, Debug)]
 pub(crate) enum ToyActor {
     Desk(Rule),
-    Client { asks: u8 },
+    Client { asks: u8, sets_timers: bool },
 }
 
 fn timers(state: State) -> Vec<Timer> {
@@ -70,7 +70,8 @@ fn timers(state: State) -> Vec<Timer> {
     }
 }
 
-fn sync(before: State, after: State, out: &mut Out<ToyActor>) {
+fn sync(actor: &ToyActor, before: State, after: State, out: &mut Out<ToyActor>) {
+    let ToyActor::Client { sets_timers: true, .. } = actor else { return };
     for timer in timers(before) {
         if !timers(after).contains(&timer) {
             out.cancel_timer(timer);
@@ -91,9 +92,9 @@ impl Actor for ToyActor {
     fn on_start(&self, _: Id, _: &Option<()>, out: &mut Out<Self>) -> State {
         let state = match self {
             Self::Desk(_) => State::Desk(0),
-            Self::Client { asks } => State::Client(Phase::Idle, *asks),
+            Self::Client { asks, .. } => State::Client(Phase::Idle, *asks),
         };
-        sync(State::Desk(0), state, out);
+        sync(self, State::Desk(0), state, out);
         state
     }
 
@@ -119,7 +120,7 @@ impl Actor for ToyActor {
             _ => before,
         };
         *state.to_mut() = after;
-        sync(before, after, out);
+        sync(self, before, after, out);
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<'_, State>, timer: &Timer, out: &mut Out<Self>) {
@@ -137,7 +138,7 @@ impl Actor for ToyActor {
             }
         };
         *state.to_mut() = after;
-        sync(before, after, out);
+        sync(self, before, after, out);
     }
 }
 
@@ -157,10 +158,20 @@ pub(crate) type DeadToy = AnyToy<true>;
 impl<const DEAD: bool> AnyToy<DEAD> {
     pub(crate) fn new(rule: Rule, asks: u8) -> Self {
         Self {
-            actors: vec![ToyActor::Desk(rule), ToyActor::Client { asks }, ToyActor::Client { asks }],
+            actors: vec![
+                ToyActor::Desk(rule),
+                ToyActor::Client { asks, sets_timers: true },
+                ToyActor::Client { asks, sets_timers: true },
+            ],
             lossy: false,
             peeks: None,
         }
+    }
+
+    /// A client cannot set timers that depend on the desk.
+    pub(crate) fn peeking(hidden: crate::caching::Hidden) -> Self {
+        let client = ToyActor::Client { asks: 2, sets_timers: false };
+        Self { actors: vec![ToyActor::Desk(Rule::Careless), client.clone(), client], lossy: false, peeks: Some(hidden) }
     }
 
     pub(crate) fn lossy(self) -> Self {

@@ -36,6 +36,7 @@ use self::offsets::Inputs;
 use super::shrink::minimize;
 use super::{End, Example, Judge, Observed, Planned, Stage};
 use crate::assessment::kips::Criterion;
+use crate::assessment::kips::KIP_1251;
 use crate::assessment::promises::{BugTest, Promise};
 use crate::assessment::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
 use crate::fuzz::Workload;
@@ -48,7 +49,6 @@ const STORED: &str = "stored";
 const MEMBER_STAYS: &str = "member-stays";
 pub(super) const CONVERGES: &str = "converges";
 
-pub(crate) const KIP_1251: &str = "KIP-1251";
 // The commits that KIP-1251 is about: the sender is a member, and its epoch has risen since.
 const OLDER_OWNER_REFUSED: &str = "an owner's commit was refused after its member epoch had risen";
 const OLDER_ZOMBIE_REFUSED: &str = "a former owner's commit was refused after its member epoch had risen";
