@@ -11,7 +11,7 @@ use fencepost_fencing::Fencing;
 use serde_json::Value;
 
 use crate::program::Folder;
-use crate::toy::{Msg, Rule, State, Timer, Toy};
+use crate::toy::{Msg, State, Timer, Toy};
 
 /// The dependency that the toy protocol deliberately omits from its `Reads` implementation, for `audit` to detect.
 #[derive(Clone, Copy, Debug, PartialEq)]
