@@ -175,7 +175,7 @@ def bless(chosen: list[Check], concerned: list[Check], items: list[Check]) -> in
     """Records the chosen results, and names the other slow ones that the edit concerns."""
     code = run_bless([check for check in chosen if check.bless])
     if left := [item for item in concerned if item.bless and item not in chosen]:
-        print("Your edit also concerns these slow results. Check them with `.ci/run NAME`, or record them with --bless.")
+        print("Your edit also concerns these slow results. Check one with `.ci/run NAME`, or record it with --bless.")
         print(*short_names(left, items), sep="\n")
     return code
 

@@ -65,7 +65,8 @@ Catalogue = dict[str, Finding]
 def load() -> Catalogue:
     """Return the findings, the worst first. Exit if one cannot be ranked or grouped."""
     demos = json.loads((ROOT / "model/data/results/demos.json").read_text(encoding="utf-8"))
-    files = {file.stem: json.loads(file.read_text("utf-8")) for file in (ROOT / "fixtures/bugs/findings").glob("*.json")}
+    paths = (ROOT / "fixtures/bugs/findings").glob("*.json")
+    files = {file.stem: json.loads(file.read_text("utf-8")) for file in paths}
     for name, keys in files.items():
         for key, values in (("harm", HARMS), ("likelihood", LIKELIHOODS), ("kind", KINDS)):
             if keys.get(key) not in values:
@@ -263,8 +264,8 @@ def upstream_figures(catalogue: Catalogue) -> str:
     merged = [change for change in changes if "merged_into" in change]
     run = sum(bool(change.get("was_run")) for change in changes)
     return (
-        f"Kafka's developers have also found {len(changes)} of our findings, wholly or in part. They have merged fixes for "
-        f"{len(merged)}, and we have run our tests against their changes for {run}."
+        f"Kafka's developers have also found {len(changes)} of our findings, wholly or in part. "
+        f"They have merged fixes for {len(merged)}, and we have run our tests against their changes for {run}."
     )
 
 
