@@ -39,6 +39,7 @@ pub mod render;
 mod report;
 mod request;
 mod route;
+mod search_choice;
 mod settings;
 mod story;
 mod terminal;

@@ -12,9 +12,10 @@ pub mod check {
     pub use crate::check::schedule::{Item, execute};
     pub use crate::check::verdict::{Answer, Report};
     pub use crate::check::{CheckError, Options};
-    use crate::check::{Checker, plan::Plan, progress::Nothing, schedule::Engine};
+    use crate::check::{Checker, plan::Plan, progress::Nothing};
     use crate::matrix::Matrix;
     use crate::render::check::summary::Summary;
+    use crate::search_choice::Engine;
 
     /// The result of a check, without times and memory figures, so that it is the same in every run.
     #[derive(Debug)]

@@ -10,8 +10,8 @@ use kafka_protocol::messages::BrokerId;
 
 use super::client::error::{Error, Result};
 use super::partition::Partition;
-use crate::replay::runner::lock;
 use crate::report::printable_lines;
+use crate::sync::lock;
 use crate::targets::driver::process::{CANCEL_INTERVAL, Process};
 
 pub(super) struct Hook {

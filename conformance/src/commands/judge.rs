@@ -18,9 +18,9 @@ use crate::replay::observed::View;
 use crate::replay::presence::Presence;
 use crate::replay::reason::Reason;
 use crate::replay::regression::Regression;
-use crate::replay::runner::lock;
 use crate::replay::standard::Standard;
 use crate::replay::verdict::{Expected, Replay};
+use crate::sync::lock;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
 

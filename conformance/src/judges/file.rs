@@ -75,7 +75,9 @@ fn is_list(text: &str) -> bool {
 
 /// True unless the file is meant as a trace. Every trace has the key `schema`, and only a trace can be large.
 pub(crate) fn is_history(path: &Path) -> bool {
-    read(path).is_ok_and(|text| is_list(&text) || !significant(&text).any(|line| line.contains("schema")))
+    // A pipe can be read only once.
+    path.is_file()
+        && read(path).is_ok_and(|text| is_list(&text) || !significant(&text).any(|line| line.contains("schema")))
 }
 
 pub(super) fn steps<S: DeserializeOwned>(text: &str) -> Result<Vec<S>, YamlError> {

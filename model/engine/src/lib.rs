@@ -24,6 +24,7 @@ pub mod world;
 
 // What several models share.
 pub mod harness;
+mod hasher;
 pub mod parts;
 
 // What the searches share.

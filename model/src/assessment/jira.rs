@@ -57,7 +57,7 @@ pub(crate) fn report(finding: &'static Bug) -> String {
     section("Proposed fix", fix(finding));
     section("Workaround", vec![workaround(finding)]);
     let _ = writeln!(out, "\nTest\n{}", test(finding));
-    let at_apache = finding.at_apache();
+    let at_apache = finding.earlier_reports();
     if !at_apache.is_empty() {
         let _ = writeln!(out, "\nEarlier reports, as of {}: {}", release_table().last_read.date, escaped(&at_apache));
     }

@@ -20,7 +20,7 @@ use serde_json::Value;
 
 use super::trigger::Steps;
 use super::{Repair, repaired, trigger_of};
-use crate::check::schedule::Engine;
+use crate::search_choice::Engine;
 
 /// The limit of a search that shrinks or attributes a violation.
 const EXPERIMENT_STATES: u64 = 150_000;

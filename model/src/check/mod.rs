@@ -57,6 +57,7 @@ use fencepost_registry::{Entry, ModelInstance, Registry, UnknownName};
 
 use crate::matrix::{Matrix, MatrixError, Row};
 
+use crate::search_choice::Engine;
 use confirmation::Confirmations;
 use experiments::Experiments;
 use judge::Judge;
@@ -64,7 +65,7 @@ use outcome::{CheckResult, Run};
 use plan::{Expects, FEW, Job, Plan};
 use progress::Watcher;
 use rows::Columns;
-use schedule::{Decider, Engine, Item, Method, Results, UNKNOWN_SIZE, execute, execute_with};
+use schedule::{Decider, Item, Method, Results, UNKNOWN_SIZE, execute, execute_with};
 use spread::Spread;
 use story::StoryReport;
 use verdict::{Dead, Place, Report};

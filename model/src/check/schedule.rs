@@ -15,11 +15,12 @@ use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Tier;
 use fencepost_engine::runs::{Counted, Order, Shortest};
 use fencepost_engine::search::Labels;
-use fencepost_engine::survey::{Request, SearchResult, Strategy};
+use fencepost_engine::survey::{Request, SearchResult};
 use fencepost_engine::symbolic::Findings;
 use fencepost_registry::ModelInstance;
 
 use crate::matrix::Row;
+use crate::search_choice::Engine;
 
 use super::progress::Watcher;
 use super::rows::{Columns, Rows};
@@ -61,35 +62,6 @@ impl Results {
         let runs = self.counted.iter().map(|counted| counted.cut).chain(self.shortest.values().map(|run| run.cut));
         let labels = self.smoke_labels.iter().chain(&self.full_labels).map(|labels| labels.cut);
         runs.chain(labels).flatten().next()
-    }
-}
-
-/// Which search decides a configuration.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum Engine {
-    /// Start with `fencepost`; if the search grows large, add random walks and move to `symbolic`
-    #[default]
-    Auto,
-    /// One breadth-first pass with cached handlers
-    Fencepost,
-    /// Sets of states in a decision diagram, for protocols with several actors
-    Symbolic,
-    /// Without the data that no later step reads, for replication and the controller; counts fewer states
-    Lean,
-    /// Stateright's checkers: slower, but the depth-first search needs less memory
-    Stateright,
-}
-
-impl Engine {
-    /// Chooses the search, for every command. `states` is the size that the matrix has, if all threads can share the work.
-    pub(crate) fn strategy(self, states: Option<u64>) -> Strategy {
-        match self {
-            Self::Auto if states.is_none_or(|states| !(1..=EXPLICIT_STATES).contains(&states)) => {
-                Strategy::Beyond(SYMBOLIC_BEYOND_STATES)
-            }
-            Self::Symbolic | Self::Lean => Strategy::Symbolic,
-            Self::Auto | Self::Fencepost | Self::Stateright => Strategy::Explicit,
-        }
     }
 }
 
@@ -153,11 +125,6 @@ impl Decider {
         }
     }
 }
-
-/// A search of unknown size moves to the symbolic engine beyond this many states, which take about 0.1 seconds.
-const SYMBOLIC_BEYOND_STATES: u64 = 100_000;
-/// A configuration that is known to be at most this large stays with the explicit search, which uses all threads.
-const EXPLICIT_STATES: u64 = 20_000_000;
 
 struct Reporter<'a> {
     watcher: &'a dyn Watcher,
@@ -336,11 +303,10 @@ fn run(
         label_states: full.or(smoke).unwrap_or(0),
         ..*request
     };
-    // A cached search starts the actors while it is built, and that can fail like any step.
-    let survey = if let Ok(states) = catch_unwind(AssertUnwindSafe(|| instance.state_space())) {
-        states
-            .filter(|states| engine != Engine::Stateright || states.is_unlimited())
-            .map(|states| states.survey(&request))
+    // The searches start the actors before they watch for a failed assertion.
+    let survey = if catch_unwind(AssertUnwindSafe(|| instance.violated(&Indices(vec![0])))).is_ok() {
+        let states = instance.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
+        states.map(|states| states.survey(&request))
     } else {
         let mut failed = SearchResult::default();
         failed.cut = Some(StopReason::Panicked);

@@ -19,7 +19,6 @@ use super::checkout;
 use crate::check::outcome::CheckResult;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::{Expects, Job, Plan};
-use crate::check::schedule::Engine;
 use crate::check::spread::Spread;
 use crate::check::{Checker, Options};
 use crate::embedded::Starter;
@@ -36,6 +35,7 @@ use crate::request::limits::{LimitArgs, threads};
 use crate::request::overrides::Overrides;
 use crate::request::plan::Request;
 use crate::request::question_files;
+use crate::search_choice::Engine;
 use crate::terminal::{print, warn};
 
 /// Arguments of `check`.

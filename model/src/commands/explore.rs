@@ -22,7 +22,7 @@ use crate::render::trace;
 use crate::request::limits::{LimitArgs, Watchdog, threads};
 use crate::request::overrides::Overrides;
 use crate::request::own_steps::OwnSteps;
-use crate::request::question_files::files_in;
+use crate::request::question_files::files_of;
 use crate::request::scenario::{Request, Scenario};
 use crate::request::selection::{self, Search, Selection, without_stored_results};
 use crate::request::{advice, cell};
@@ -202,9 +202,9 @@ impl Arguments {
 
     /// True if the arguments are several question files, and no flag needs a single one.
     fn has_several_questions(&self) -> Result<bool, CliError> {
-        let files = self.overrides.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?;
+        let files = files_of(&self.overrides.files)?;
         let needs_one = self.violates.is_some() || self.trace.is_some() || !self.steps.is_empty();
-        Ok(files.concat().len() > 1 && !needs_one && self.config.as_ref().is_none_or(String::is_empty))
+        Ok(files.len() > 1 && !needs_one && self.config.as_ref().is_none_or(String::is_empty))
     }
 
     fn scenario(&self, registry: &Registry) -> Result<Option<Scenario>, CliError> {

@@ -63,7 +63,6 @@ use fencepost_registry::shipped::Shipped;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use self::coverage::{Coverage, Tally};
-pub(crate) use self::equal_events::COST_NAMES;
 use self::equal_events::Cost;
 use self::ladder::Ladder;
 pub(crate) use self::plan::more_events;

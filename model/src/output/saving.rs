@@ -19,7 +19,6 @@ use crate::check::outcome::CheckResult;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::Plan;
 use crate::check::progress::Nothing;
-use crate::check::schedule::Engine;
 use crate::check::verdict::Answer;
 use crate::check::{self, Options};
 use crate::error::CliError;
@@ -28,6 +27,7 @@ use crate::matrix::Matrix;
 use crate::question_file;
 use crate::render::file_name::free_name;
 use crate::request::overrides::Overrides;
+use crate::search_choice::Engine;
 use crate::terminal::{print, warn};
 
 /// The limit of each check. Most need a small part of it.

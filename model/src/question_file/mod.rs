@@ -24,9 +24,12 @@ pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
 use crate::check::own::{Accepted, Expected, ExpectedVerdict};
-use crate::hunt::COST_NAMES;
 use crate::route::question_named;
 use crate::story::{Story, Timing, Written};
+
+/// The names of the harms that no property describes.
+pub(crate) const COST_NAMES: [&str; 6] =
+    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment", "request-refused"];
 
 const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N";
 const VERSION: &str = env!("CARGO_PKG_VERSION");

@@ -11,7 +11,7 @@ use fencepost_engine::protocol::Walks;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
 
-use super::question_files::{self, files_in, is_question_file};
+use super::question_files::{self, files_of, is_question_file};
 use super::wording;
 use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
@@ -105,7 +105,7 @@ impl Overrides {
                 given,
             });
         }
-        for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
+        for path in &files_of(&self.files)? {
             let file = question_files::read(path)?;
             let check = self.applied_to_file(&file, path, walks, registry)?;
             for warning in file.warnings(&check.config, registry) {

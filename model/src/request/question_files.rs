@@ -1,5 +1,6 @@
 //! Finds and reads the question files that the command line names.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::program::{input_files, is_yaml, read_text};
@@ -34,6 +35,14 @@ pub(crate) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
         let advice = if is_built_in { ". For the built-in name, run the command in another folder" } else { "" };
         return Err(CliError::Invalid(format!("{name}: the folder has no question file (*.yaml){advice}")));
     }
+    Ok(files)
+}
+
+/// The files of several arguments. A file that more than one of them leads to is listed once.
+pub(crate) fn files_of(paths: &[PathBuf]) -> Result<Vec<PathBuf>, CliError> {
+    let mut files = paths.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.concat();
+    let mut listed = HashSet::new();
+    files.retain(|file| listed.insert(file.canonicalize().unwrap_or_else(|_| file.clone())));
     Ok(files)
 }
 

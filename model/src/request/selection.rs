@@ -19,7 +19,6 @@ use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use crate::check::length;
 use crate::check::progress::Periodic;
-use crate::check::schedule::Engine;
 use crate::check::scope::{Standing, Unviolated};
 use crate::error::CliError;
 use crate::render::edits::first_edit;
@@ -27,6 +26,7 @@ use crate::render::scenario::main_violation;
 use crate::render::trace;
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{BugRun, NamedBug, Proposal, bugs_named, release_of};
+use crate::search_choice::Engine;
 use crate::terminal::warn;
 
 pub(crate) struct Selection {

@@ -38,6 +38,7 @@ for (const [protocol, finding, id, harm] of CASES) {
       const bug = await row.locator("a").first().innerText();
       await row.locator("a").first().click();
       await page.locator("#finding", { hasText: "Workaround" }).waitFor();
+      await page.keyboard.press("End");
       await page.getByRole("link", { name: "Stateright's explorer" }).click();
       await page.locator("nav", { hasText: bug }).waitFor();
 

@@ -175,6 +175,7 @@ test("a page opens its own steps in Stateright's explorer", async (t) => {
   await withPage(await (await explore(t, "deleted-replica-elected", "--open")).nextUrl(), async (page) => {
     await page.locator(".run.current .action", { hasText: "the operator cancels the reassignment" }).waitFor();
     assert.deepEqual(await page.locator(".frame.current .row.stopped .name b").allTextContents(), ["B", "C", "E"]);
+    await page.keyboard.press("End");
     await page.getByRole("link", { name: "Stateright's explorer" }).click();
     await page.locator(".path-list", { hasText: "the operator cancels the reassignment" }).waitFor();
   });
@@ -198,7 +199,6 @@ test("the index finds a bug by what its users see", async () => {
     for (const [words, name] of [
       ["STALE_MEMBER_EPOCH", "KIP-1251"],
       ["OffsetsForLeaderEpoch", "KAFKA-6361"],
-      ["LogTruncationException", "KAFKA-7747"],
       ["delete.retention.ms", "KAFKA-4545"],
       ["https://issues.apache.org/jira/browse/KAFKA-6361?focusedCommentId=1", "KAFKA-6361"],
     ]) {

@@ -157,9 +157,10 @@ fn exit_code(registry: &Registry, folder: &Folder, arguments: &[&str]) -> u8 {
 #[test]
 fn a_command_that_the_checker_would_ignore_ends_a_check_with_its_steps() {
     for registry in registries() {
-        for (name, words, steps) in WRONG {
+        for ((name, words, steps), engine) in WRONG.into_iter().flat_map(|one| [(one, "auto"), (one, "stateright")]) {
             let folder = Folder::new();
-            assert_eq!(exit_code(&registry, &folder, &["check", &format!("clock/{name}/three")]), 4, "{name}");
+            let arguments = ["check", &format!("clock/{name}/three"), "--engine", engine];
+            assert_eq!(exit_code(&registry, &folder, &arguments), 4, "{name}");
             let failed = folder.report()["verdicts"][0]["failed_assertion"].take();
             assert!(failed["message"].as_str().is_some_and(|text| text.contains(words)), "{name}: {failed}");
             assert_eq!(failed["steps"].as_array().map(Vec::len), Some(steps), "{name}");
@@ -181,7 +182,9 @@ fn timers_that_agree_with_the_list_pass() {
     for registry in registries() {
         for name in RIGHT {
             let name = format!("clock/{name}/three");
-            assert_eq!(exit_code(&registry, &Folder::new(), &["check", &name, "--unconditional"]), 0, "{name}");
+            let folder = Folder::new();
+            assert_eq!(exit_code(&registry, &folder, &["check", &name]), 3, "{name} lacks only its row in the matrix");
+            assert_eq!(folder.report()["verdicts"][0]["unique"], 4, "{name}");
         }
     }
 }

@@ -177,3 +177,15 @@ fn several_hunts_share_one_time_limit() {
         report["hunts"].as_array().expect("hunts").iter().filter_map(|one| one["seconds"].as_f64()).collect();
     assert!(seconds.len() > 1 && seconds.iter().all(|seconds| *seconds < 3.0), "{seconds:?}");
 }
+
+#[test]
+fn a_file_that_several_arguments_lead_to_is_checked_once() {
+    let folder = Folder::new();
+    let line = "mkdir q && echo 'configuration: fencing/kafka-4.4/fetch' > q/a.yaml && ln -s q link";
+    assert!(folder.shell(line).status().expect("the shell runs").success());
+    let verdicts = |arguments: &str| {
+        assert_eq!(folder.run(&format!("check {arguments} --json r.json")).0, 0);
+        folder.report()["verdicts"].as_array().map(Vec::len)
+    };
+    assert_eq!(verdicts("q q/a.yaml link"), verdicts("q"));
+}

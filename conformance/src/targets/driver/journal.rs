@@ -7,7 +7,7 @@ use std::sync::{Mutex, OnceLock};
 
 use serde_json::Value;
 
-use crate::replay::runner::lock;
+use crate::sync::lock;
 use crate::targets::Fault;
 use crate::targets::implementation::Account;
 

@@ -11,10 +11,10 @@ use super::build::{Builder, Scope, Walker};
 use super::graph::{Event, Facts, Graph, Kind};
 use crate::condition::Condition;
 use crate::flags::PropertyFlags;
+use crate::hasher::Collector;
 use crate::limits::StopReason;
 use crate::outcome::{Compared, Role};
 use crate::protocol::{Claim, Protocol};
-use crate::survey::Collector;
 use crate::world::{Action, ActionOf, World, WorldState};
 
 /// A graph has the violations of every property, and no preconditions.

@@ -24,7 +24,6 @@ mod audit;
 mod cached;
 mod encoded;
 mod forgetting;
-mod hasher;
 mod pass;
 mod reduced;
 mod replayed;
@@ -44,7 +43,6 @@ pub(super) use self::audit::compare_lean;
 pub(crate) use self::cached::stepper::play;
 pub use self::encoded::{Encodable, Reader, Writer};
 pub(super) use self::forgetting::Forgetful;
-pub use self::hasher::Collector;
 pub use self::reduced::Reducible;
 pub(super) use self::searchable::Searchable;
 use self::space::StepAt;
@@ -53,6 +51,7 @@ use super::limits::{Limits, Observer, Progress, StopReason};
 use super::path::Indices;
 use super::runs::{Cost, Counted, Shortest};
 use super::symbolic::Findings;
+pub use crate::hasher::Collector;
 
 /// Which search decides.
 #[derive(Clone, Copy, PartialEq, Eq)]

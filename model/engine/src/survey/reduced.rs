@@ -3,9 +3,9 @@
 //! It also skips a state if an earlier one differed only in having at least as much of every budget. That state can take
 //! the same steps, no later. So the search finds the same violations as the full one, by the same paths.
 
-use super::hasher::Collector;
 use super::space::Key;
 use super::visited::with_budgets;
+use crate::hasher::Collector;
 use crate::protocol::Protocol;
 use crate::reads::Forgetter;
 use crate::world::WorldState;

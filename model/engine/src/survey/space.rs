@@ -4,10 +4,10 @@ use std::hash::Hash;
 
 use foldhash::HashMap;
 
-use super::hasher::by_field;
 use super::visited::home;
 use crate::comparison::{Graph, Scope, graph_of};
 use crate::flags::PropertyFlags;
+use crate::hasher::by_field;
 use crate::limits::StopReason;
 use crate::protocol::Protocol;
 use crate::world::{World, WorldState};

@@ -13,10 +13,7 @@ use super::experiment::Sides;
 use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired};
 use crate::hunt::baseline::Compared;
 use crate::hunt::{Entry, Hunt};
-
-/// The names of the harms that no property describes.
-pub(crate) const COST_NAMES: [&str; 6] =
-    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment", "request-refused"];
+use crate::question_file::COST_NAMES;
 
 /// A harm that no property describes, such as a partition that stays without a leader.
 #[derive(Clone)]

@@ -31,7 +31,7 @@ use serde::Serialize;
 use self::bounds::Start;
 use self::experiment::Outcome;
 pub(super) use self::experiment::Sides;
-pub(crate) use self::harms::{COST_NAMES, Cost};
+pub(crate) use self::harms::Cost;
 use self::ladder::{Ladder, Rung};
 use super::baseline::Effect;
 use super::{Entry, Hunt};

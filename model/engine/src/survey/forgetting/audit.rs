@@ -8,9 +8,9 @@ use foldhash::HashSet;
 
 use super::actions_of;
 use crate::flags::{PropertyFlags, ones};
+use crate::hasher::by_field;
 use crate::protocol::Protocol;
 use crate::reads::{Forgetter, Piece, Reads, bits_of, flags_for};
-use crate::survey::hasher::by_field;
 use crate::world::{Action, ActionOf, World, WorldState};
 
 /// The most states that are compared for each set of properties that a table can want.

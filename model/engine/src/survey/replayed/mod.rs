@@ -16,10 +16,10 @@ use std::sync::Arc;
 
 use stateright::Model;
 
-use super::hasher::Collector;
 use super::reduced::Reduction;
 use super::space::{Expand, Key, LabelSets, Recent, Space, Successors};
 use crate::flags::PropertyFlags;
+use crate::hasher::Collector;
 use crate::protocol::Protocol;
 use crate::reads::Piece;
 use crate::world::{ActionOf, World, WorldState};
