@@ -96,7 +96,7 @@ fn verify_log_gives_the_same_result_through_every_door() {
 #[test]
 fn a_trace_is_played_once_from_overlapping_arguments_and_from_a_pipe() {
     let sandbox = Sandbox::new();
-    sandbox.write("one.yaml", &sandbox.run(&format!("fencepost-conformance show {TRACE} --format yaml"), 0));
+    sandbox.write("one.yaml", TRACE);
     sandbox.run("mkdir mine && cp one.yaml mine && ln -s mine linked", 0);
     for line in [
         "fencepost-conformance replay mine mine/one.yaml linked",

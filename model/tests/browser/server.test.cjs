@@ -64,9 +64,9 @@ test("the address: a slow step does not replace a later one", async (t) => {
   await withPage(url, async (page) => {
     await isAt(page, "0");
     const slow = new Promise((resolve) => page.route("**/.states/0/0", resolve));
-    await page.goto(new URL("#/steps/0/0", url).href);
+    await page.goto(new URL("#/steps/0/0", page.url()).href);
     const route = await slow;
-    await page.goto(new URL("#/steps/0/1", url).href);
+    await page.goto(new URL("#/steps/0/1", page.url()).href);
     await isAt(page, "0/1");
     await Promise.all([page.waitForEvent("requestfinished", (request) => request.url().endsWith("/0/0")), route.continue()]);
     await page.waitForEvent("requestfinished", (request) => request.url().endsWith(".status"));

@@ -24,12 +24,12 @@ impl Property {
 }
 
 pub trait Claims {
-    /// Returns the properties, in the order of their bits in [`Counted`].
+    /// Returns the properties, in the order of their bits in `Counted`.
     fn properties(&self) -> Vec<Property>;
     /// The descriptive name of the property with this id.
     fn property_name(&self, id: &'static str) -> &'static str;
     /// Returns the events after which some properties are not checked, in the order of their bits in
-    /// [`Counted::applied`].
+    /// `Counted::applied`.
     fn conditions(&self) -> Vec<ConditionScope>;
     /// Returns the names of the coverage labels that steps can have.
     fn label_names(&self) -> &'static [&'static str];
