@@ -50,6 +50,8 @@ impl Requirements {
         let mut seen = BTreeMap::<TraceId, (usize, bool)>::new();
         for argument in arguments {
             match select_with(reader, std::slice::from_ref(argument), &Protocol::ALL) {
+                // Earlier arguments have led to all its files.
+                Ok(selected) if selected.is_empty() => {}
                 Ok(selected) => {
                     self.arguments.insert(argument.clone(), selected.iter().map(|one| one.id().clone()).collect());
                     // Bugs share traces, and a report has one result for each.

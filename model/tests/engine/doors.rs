@@ -181,7 +181,7 @@ fn several_hunts_share_one_time_limit() {
 #[test]
 fn a_file_that_several_arguments_lead_to_is_checked_once() {
     let folder = Folder::new();
-    let line = "mkdir q && echo 'configuration: fencing/kafka-4.4/fetch' > q/a.yaml && ln -s q link";
+    let line = "sh -c 'mkdir q && echo configuration: fencing/kafka-4.4/fetch > q/a.yaml && ln -s q link'";
     assert!(folder.shell(line).status().expect("the shell runs").success());
     let verdicts = |arguments: &str| {
         assert_eq!(folder.run(&format!("check {arguments} --json r.json")).0, 0);

@@ -115,8 +115,8 @@ fn a_column_ends_when_all_its_rows_have_failed() {
         let count = text.split_once("k states)").and_then(|(before, _)| before.rsplit_once('('));
         count.and_then(|(_, count)| count.parse::<u64>().ok()).expect("a count")
     };
-    // The reports add no configuration to a table with changed bounds.
-    assert!(thousands("") < thousands("--json r.json"));
+    // That flag asks for every property, and adds no configuration to a table with changed bounds.
+    assert!(thousands("") < thousands("--alternatives"));
 }
 
 #[test]

@@ -23,8 +23,8 @@ fn every_ticket_leads_to_its_finding_which_names_the_pull_request() {
 fn a_ticket_is_no_rule_unless_our_rule_does_what_its_change_does() {
     let folder = Folder::new();
     let refusal = ["no rule is known to do what Kafka's change for KAFKA-21646 does", "stale-join"];
-    expect(&folder, "check fencing/4.4 --rule KAFKA-21646=applied --list", 2, &refusal);
-    expect(&folder, "check fencing/4.4 --rule stale-join=applied --list", 0, &[]);
+    expect(&folder, "check fencing/4.4/fetch --rule KAFKA-21646=applied --list", 2, &refusal);
+    expect(&folder, "check compaction/4.4/general --rule KAFKA-21410=applied --list", 0, &[]);
 }
 
 #[test]
@@ -53,8 +53,8 @@ fn a_file_of_an_unknown_kind_keeps_the_other_files_from_ruling_a_bug_out() {
 #[test]
 fn a_release_that_names_kraft_outweighs_a_leftover_key_of_zookeeper() {
     let folder = folder(&[("msk.properties", "min.insync.replicas=2\nzookeeper.session.timeout.ms=18000\n")]);
-    statuses(&folder, "--release 3.9.x --config msk.properties", &[("KAFKA-14139", "applies")]);
-    statuses(&folder, "--release 3.9.x.kraft --config msk.properties", &[("KAFKA-14139", "")]);
+    statuses(&folder, "--release 3.9.x --config msk.properties", &[("KIP-903", "applies")]);
+    statuses(&folder, "--release 3.9.x.kraft --config msk.properties", &[("KIP-903", "")]);
 }
 
 #[test]
