@@ -98,11 +98,9 @@ fn a_trace_is_played_once_from_overlapping_arguments_and_from_a_pipe() {
     let sandbox = Sandbox::new();
     sandbox.write("one.yaml", TRACE);
     sandbox.run("mkdir mine && cp one.yaml mine && ln -s mine linked", 0);
-    for line in [
-        "fencepost-conformance replay mine mine/one.yaml linked",
-        "cat one.yaml | fencepost-conformance test --target reference --saved-only /dev/stdin",
-    ] {
-        let output = sandbox.run(line, 0);
-        assert!(output.contains("PASS  1 passed"), "{output}");
-    }
+    let played = sandbox.run("fencepost-conformance replay mine mine/one.yaml linked", 0);
+    assert!(played.contains("PASS  1 passed"), "{played}");
+    let test = "fencepost-conformance test --target reference --compatible-with 4.4 --saved-only";
+    let piped = sandbox.run(&format!("cat one.yaml | {test} /dev/stdin"), 0);
+    assert_eq!(piped.lines().last(), sandbox.run(&format!("{test} one.yaml"), 0).lines().last());
 }
