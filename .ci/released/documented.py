@@ -144,9 +144,11 @@ def errors(release: str, breaks: dict[str, str]) -> Iterator[str]:
     file = HERE / release / "breaks.yaml"
     listed: dict[str, str] = next(documents(file), {}) if file.exists() else {}
     shown = file.relative_to(ROOT)
-    later, *rest = re.split(rf"(?m)^## .*\b{release}\b", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"))
+    pages = [ROOT / "CHANGELOG.md", ROOT / "docs/earlier-releases.md"]
+    changelog = "\n".join(page.read_text(encoding="utf-8") for page in pages)
+    later, *rest = re.split(rf"(?m)^## .*\b{release}\b", changelog)
     if not rest:
-        yield f"no heading of CHANGELOG.md names {release}"
+        yield f"no heading of the changelog names {release}"
     for name, evidence in breaks.items():
         if name not in listed:
             yield f"{name}\nThis worked in {release}. Repair it, or list it with its step in {shown}.\n{evidence}"
