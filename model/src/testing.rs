@@ -55,6 +55,7 @@ pub mod export {
 }
 
 pub mod report {
+    pub use crate::assessment::json::schema as findings_schema;
     pub use crate::report::{rewritten, schema};
 }
 

@@ -4,6 +4,7 @@ use std::mem::discriminant;
 
 use fencepost_bugs::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::precedence::{Certainty, Possible};
@@ -17,7 +18,7 @@ const NAMED_SOURCES: usize = 3;
 /// groups, compacted logs and remote segments outlive their switches.
 pub(crate) const ASSUMPTION: &str = "the setting has never had another value";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Effect {
     RulesOut,
@@ -29,10 +30,10 @@ pub(crate) enum Effect {
 }
 
 /// One condition, compared with the user's settings.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct Check {
     pub(crate) setting: &'static str,
-    /// Such as `replication.factor is 1`. For [`Effect::None`], only the setting's name.
+    /// Such as `replication.factor is 1`. If the effect is `none`, only the setting's name.
     condition: &'static str,
     /// The whole condition, for any effect.
     pub(crate) claim: &'static str,
@@ -40,10 +41,10 @@ pub(crate) struct Check {
     pub(crate) checked_on: Vec<String>,
     /// What an operator can do by command although the condition is met.
     pub(crate) unless: Option<&'static str>,
-    /// [`ASSUMPTION`], if the condition rules the bug out.
+    /// What the claim assumes, if the condition rules the bug out.
     assumes: Option<&'static str>,
     pub(crate) effect: Effect,
-    /// True if all the user's topics, brokers or clients meet it, false if one does not, and otherwise `None`.
+    /// True if all the user's topics, brokers or clients meet it, false if one does not, and otherwise unknown.
     pub(crate) met: Option<bool>,
     /// The user's values, each with where it is set.
     pub(crate) values: Vec<String>,

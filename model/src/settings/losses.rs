@@ -3,6 +3,7 @@
 //! Each loss depends on one setting, so making a setting less safe can only add to the list.
 
 use fencepost_bugs::KafkaRelease;
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::minimum::{ELR, MINIMUM, WITHOUT_ELR};
@@ -54,7 +55,7 @@ const KINDS: [Kind; 5] = [
     },
 ];
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct Loss {
     pub(crate) setting: &'static str,
     /// Whole sentences. Backticks enclose a command.

@@ -20,12 +20,16 @@ pub(crate) fn assert_is_read_whole(written: &Value) {
 
 #[test]
 fn the_schema_is_current() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("report.schema.json");
-    let text = format!("{:#}\n", report::schema());
-    if std::env::var_os("FENCEPOST_BLESS").is_some() {
-        fs::write(&path, &text).expect("written");
+    for (name, schema) in
+        [("report.schema.json", report::schema()), ("findings.schema.json", report::findings_schema())]
+    {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
+        let text = format!("{schema:#}\n");
+        if std::env::var_os("FENCEPOST_BLESS").is_some() {
+            fs::write(&path, &text).expect("written");
+        }
+        assert!(fs::read_to_string(path).is_ok_and(|stored| stored == text), "{name} is stale; set FENCEPOST_BLESS=1");
     }
-    assert!(fs::read_to_string(path).is_ok_and(|stored| stored == text), "the schema is stale; set FENCEPOST_BLESS=1");
 }
 
 #[test]
