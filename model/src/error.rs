@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::distributed::hosts::HostsError;
 use fencepost_engine::distributed::meet::MeetError;
 use fencepost_engine::distributed::team::TeamError;
@@ -57,6 +58,12 @@ pub enum CliError {
         /// The limit that stopped the search.
         cut: StopReason,
     },
+    /// An assertion of the model fails.
+    #[error("{} has no verdict:\n{}", .0.configuration, .0.to_string().trim_end())]
+    Assertion(FailedAssertion),
+    /// The time limit was reached during the read of a pipe.
+    #[error("{}: cut short (time limit) while waiting for its contents", .0.display())]
+    StillReading(PathBuf),
     /// An argument is missing, or the arguments cannot be combined.
     #[error("{0}")]
     Usage(&'static str),
@@ -108,7 +115,9 @@ impl CliError {
                 CheckError::BlessRefused(_)
                 | CheckError::Team(TeamError::Fault(_) | TeamError::Meet(MeetError::Interrupted)),
             )
-            | Self::Undecided { .. } => 4,
+            | Self::Undecided { .. }
+            | Self::Assertion(_)
+            | Self::StillReading(_) => 4,
             Self::Holds { .. } => 1,
             _ => 2,
         }

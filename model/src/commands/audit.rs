@@ -3,6 +3,7 @@
 use std::num::NonZeroUsize;
 
 use clap::Args;
+use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Tier;
 use fencepost_fixtures::program::counted;
@@ -11,6 +12,7 @@ use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use crate::error::CliError;
 use crate::output::graph;
+use crate::request::assertion::Attempt;
 use crate::terminal::print;
 
 #[derive(Debug, Args)]
@@ -45,14 +47,18 @@ impl Arguments {
         }
         let (mut states, mut ledger) = (0, Ledger::default());
         for instance in &instances {
-            let space = instance.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
-            match space.audit(self.states.map_or(usize::MAX, NonZeroUsize::get), true) {
+            let attempt = Attempt::of(|| {
+                let space = instance.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
+                Ok(space.audit(self.states.map_or(usize::MAX, NonZeroUsize::get), true))
+            });
+            match attempt.explained(Some(instance.as_ref()), &Limits::default())? {
                 Ok(compared) => {
                     ledger.require(instance.name(), compared > 0, || "No state was compared.".to_owned());
                     states += compared;
                 }
                 Err(difference) => {
                     print(format!("{}: {difference}\n", instance.name()))?;
+                    print("FAIL  The audit stopped at its first difference.\n")?;
                     ledger.require(instance.name(), true, String::new);
                     ledger.mark(Cause::Unexpected);
                     return Ok(Some(ledger.close()));
@@ -62,6 +68,12 @@ impl Arguments {
         let checked = counted(instances.len(), "configuration", "configurations");
         print(format!("Cached, symbolic and uncached results agree in {states} states of {checked}.\n"))?;
         print("No run among these states ends in a cycle that escapes the convergence properties.\n")?;
-        Ok(Some(ledger.close()))
+        let conclusion = ledger.close();
+        print(if conclusion.exit_code() == 0 {
+            format!("PASS  {checked}\n")
+        } else {
+            "ERROR  A configuration had no state to compare.\n".to_owned()
+        })?;
+        Ok(Some(conclusion))
     }
 }

@@ -30,6 +30,7 @@ use crate::question_file;
 use crate::render::check::ci;
 use crate::render::check::summary::Summary;
 use crate::report::Report;
+use crate::request::deadline::read_in_time;
 use crate::request::expectations::with_causes;
 use crate::request::limits::{LimitArgs, threads};
 use crate::request::overrides::Overrides;
@@ -310,7 +311,7 @@ fn check_engine(instance: &dyn ModelInstance, engine: Engine, is_spread: bool) -
 /// Builds the settings of a distributed check. Returns `None` without `--workers` or `--hosts`.
 fn spread(args: &Arguments) -> Result<Option<Spread>, CliError> {
     let (hosts, process) = match (&args.hosts, args.process) {
-        (Some(file), Some(process)) => (hosts::read(file, process)?, process),
+        (Some(file), Some(process)) => (read_in_time(file, move |file| hosts::read(file, process))??, process),
         _ => (Vec::new(), 0),
     };
     if args.workers.is_none() && hosts.is_empty() {

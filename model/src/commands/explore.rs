@@ -19,6 +19,7 @@ use crate::explorer::report::is_report;
 use crate::explorer::{address, backend, search, server};
 use crate::render::steps::{counted, first_violations};
 use crate::render::trace;
+use crate::request::deadline::read_in_time;
 use crate::request::limits::{LimitArgs, Watchdog, threads};
 use crate::request::overrides::Overrides;
 use crate::request::own_steps::OwnSteps;
@@ -189,7 +190,7 @@ impl Arguments {
         let Selection { instance, path, property, .. } = match &self.trace {
             Some(file) => {
                 let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
-                Selection::of_trace(file, &trace::read(file)?, configuration.as_deref(), registry)?
+                Selection::of_trace(file, &read_in_time(file, trace::read)??, configuration.as_deref(), registry)?
             }
             None if name.is_empty() && overrides.is_empty() => {
                 return Err(CliError::Usage("name a configuration, or a file with --trace"));

@@ -23,7 +23,7 @@ use fencepost_registry::shipped::Shipped;
 use crate::embedded::MODELS;
 use crate::error::CliError;
 use crate::output::reports::Reports;
-use crate::request::advice;
+use crate::request::{advice, deadline};
 use crate::terminal::{print, warn};
 
 const PROGRAM: &str = "fencepost-model";
@@ -161,7 +161,14 @@ fn command_for(registry: &Registry) -> clap::Command {
 
 /// Runs the process's command line on these protocols, and prints any error.
 pub fn main(registry: &Registry) -> ExitCode {
-    let parsed = command_for(registry).try_get_matches().and_then(|matches| Program::from_arg_matches(&matches));
+    let parsed = command_for(registry).try_get_matches().and_then(|matches| {
+        if let Some((_, flags)) = matches.subcommand()
+            && let Ok(Some(seconds)) = flags.try_get_one("time_limit")
+        {
+            deadline::start(*seconds);
+        }
+        Program::from_arg_matches(&matches)
+    });
     let parsed = parsed.unwrap_or_else(|error| {
         // clap also reports `--help` and `--version` as errors.
         if error.use_stderr() {

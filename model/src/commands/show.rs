@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
 use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
@@ -24,6 +25,7 @@ use crate::render::steps::{self, Claim, Detail, counted, paragraph};
 use crate::render::text;
 use crate::render::trace;
 use crate::render::unmodelled::without_steps;
+use crate::request::assertion::Attempt;
 use crate::request::limits::LimitArgs;
 use crate::request::overrides::{Overrides, optional_with_file};
 use crate::request::own_steps::OwnSteps;
@@ -96,7 +98,13 @@ enum Format {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        self.show_all(registry).map_err(|error| advice::with_properties(error, &self.what, &self.overrides, registry))
+        let attempt = Attempt::of(|| self.show_all(registry));
+        if !attempt.has_panicked() {
+            let shown = attempt.explained(None, &Limits::default());
+            return shown.map_err(|error| advice::with_properties(error, &self.what, &self.overrides, registry));
+        }
+        let instance = self.overrides.name(&self.what, registry).ok().and_then(|name| registry.resolve(&name).ok());
+        attempt.explained(instance.as_deref(), &self.limits.without_signals())
     }
 
     fn show_all(&mut self, registry: &Registry) -> Result<u8, CliError> {

@@ -1,7 +1,9 @@
 //! Resolves the arguments of the commands: names, flags and question files become configurations, paths and plans.
 
 pub(crate) mod advice;
+pub(crate) mod assertion;
 pub(crate) mod cell;
+pub(crate) mod deadline;
 pub(crate) mod expectations;
 pub(crate) mod hunted;
 pub(crate) mod limits;

@@ -10,6 +10,7 @@ use indexmap::IndexMap;
 use serde::de::IgnoredAny;
 
 use super::advice;
+use super::deadline::read_in_time;
 use crate::error::CliError;
 use crate::question_file::ConfigFile;
 use crate::route::kafka_bugs_named;
@@ -51,7 +52,7 @@ pub(crate) fn contents(path: &Path) -> Result<String, CliError> {
     if let Some(text) = path.to_str().and_then(shipped).filter(|_| !path.exists()) {
         return Ok(text.to_owned());
     }
-    read_text(path, 1).map_err(|source| CliError::File { path: path.to_owned(), source })
+    read_in_time(path, |path| read_text(path, 1))?.map_err(|source| CliError::File { path: path.to_owned(), source })
 }
 
 /// True for a built-in story, and for a file that has a question's keys and not a trace's.

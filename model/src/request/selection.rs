@@ -15,6 +15,7 @@ use fencepost_engine::survey::{Request, SearchResult};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_registry::{ModelInstance, Registry, UnknownName};
 
+use super::deadline::read_in_time;
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use crate::check::length;
@@ -210,7 +211,7 @@ pub(crate) fn stored(
     let is_file = file.exists() && !file.is_dir() || file.extension().is_some_and(|end| end == "yaml" || end == "yml");
     let document = match name {
         _ if registry.resolve(name).is_ok() && (!is_file || registry.finding(name).is_none()) => None,
-        _ if is_file => Some(trace::read(file)?),
+        _ if is_file => Some(read_in_time(file, trace::read)??),
         id => corpus::find(id),
     };
     if document.is_some() && !overrides.is_empty() {

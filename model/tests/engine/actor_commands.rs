@@ -188,3 +188,21 @@ fn timers_that_agree_with_the_list_pass() {
         }
     }
 }
+
+#[test]
+fn the_commands_without_a_report_give_the_same_steps() {
+    for registry in registries() {
+        for (name, words, steps) in WRONG {
+            let name = format!("clock/{name}/three");
+            let commands: [&[&str]; 4] =
+                [&["audit"], &["show"], &["show", "--violates", "stops"], &["show", "--path", "0/0/0/0"]];
+            for command in commands {
+                let cli = Program::try_parse_from([&["clock"], command, &[&name]].concat()).expect("a command");
+                let error = run(cli, &registry).expect_err("the assertion fails");
+                let text = error.to_string();
+                assert_eq!(error.exit_code(), 4, "{command:?}: {text}");
+                assert!(text.contains(words) && text.lines().count() == 2 + steps, "{command:?}: {text}");
+            }
+        }
+    }
+}

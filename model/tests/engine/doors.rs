@@ -160,7 +160,8 @@ fn an_export_is_checked_alike_through_every_door() {
     expect(&folder, "export KIP-1251 --directory plain", 0, &[]);
     shell("mkdir build && cp -r plain build/generated && ln -s plain linked && cp -r plain crlf");
     shell("find crlf -type f -exec perl -pi -e 's/\\n/\\r\\n/' {} +");
-    for name in ["plain", "build/generated", "linked", "crlf"] {
+    shell("cp -r plain marked && find marked -type f -exec perl -0777 -pi -e 's/^/\\xef\\xbb\\xbf/' {} +");
+    for name in ["plain", "build/generated", "linked", "crlf", "marked"] {
         expect(&folder, &format!("export KIP-1251 --directory {name} --check --threads 2"), 0, &[]);
         let text = expect(&folder, &format!("export KIP-1251 --directory {name} --threads 1"), 0, &[]);
         assert!(!text.contains("changed: "), "{name}: {text}");
@@ -188,4 +189,36 @@ fn a_file_that_several_arguments_lead_to_is_checked_once() {
         folder.report()["verdicts"].as_array().map(Vec::len)
     };
     assert_eq!(verdicts("q q/a.yaml link"), verdicts("q"));
+}
+
+/// `audit` has no report and no folder, so only its exit code and its last line can agree.
+#[test]
+fn an_audit_ends_with_the_word_for_its_exit_code() {
+    for row in [
+        Row { command: "audit fencing/kafka-4.4/rebalance-timer", input: "", exit_code: 0 },
+        Row { command: "audit fencing/kafka-4.4/rebalance-timer --states 1", input: "", exit_code: 0 },
+        Row { command: "audit fencing/4.4/nothing", input: "", exit_code: 2 },
+    ] {
+        run(&row, ("", ""), "");
+    }
+}
+
+#[test]
+fn a_report_may_be_a_link_into_a_missing_folder() {
+    let row = Row { command: "check DIR", input: PASSES, exit_code: 0 };
+    for link in ["ln -s out/deep/r.json r.json", "ln -s out/deep linked && ln -s linked/r.json r.json"] {
+        let folder = run(&row, ("mine", &format!("cp input.yaml DIR && {link}")), REPORTS);
+        assert_eq!(verdicts(&row, &folder).len(), 1);
+        assert_eq!(read(&folder, "out/deep/r.json"), read(&folder, "r.json"));
+    }
+}
+
+#[test]
+fn the_time_limit_ends_the_wait_for_a_pipe() {
+    let folder = Folder::new();
+    assert!(folder.shell("mkfifo pipe").status().expect("a shell").success());
+    for command in ["check pipe --json r.json", "hunt pipe --json r.json", "show pipe", "gallery --out pages pipe"] {
+        expect(&folder, &format!("{command} --time-limit 1"), 4, &["pipe: cut short (time limit)"]);
+        assert_eq!(folder.report()["exit_code"], 4);
+    }
 }
