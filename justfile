@@ -22,6 +22,10 @@ explore *ARGS:
 replay *ARGS:
     cargo run --release -p fencepost-conformance -- replay "$@"
 
+# Review your edit of a model against HEAD, or against `--revision REVISION`.
+review *ARGS:
+    @model/review "$@"
+
 # Run the tests.
 test:
     cargo test --release --workspace

@@ -171,7 +171,14 @@ models:
     guards: The edits in the guide "Change a model" apply, compile and give its results.
     inputs: [model/replication, fixtures/src/variants/replication.rs, model/src/render, Cargo.toml]
     pages: [docs/guide/change-a-model.md]
+    needs: [just]
     run: python3 docs/tools/check_proposal.py
+  patches:
+    guards: A review of a patched program has the entries of the same rule, finds planted mistakes, and finds nothing in a refactoring.
+    inputs: [CHECKER, MODELS, .ci/checks/patches.yaml]
+    each: [wired, structure, mistakes]
+    needs: [programs]
+    run: python3 .ci/checks/patches.py --bin-dir "$bin" {}
   starters:
     guards: The header of a starter names the historic bugs that it misses.
     inputs: [CHECKER, ITS_MODEL, model/data/starters.yaml]

@@ -56,7 +56,7 @@ class Recipes(unittest.TestCase):
 
     def test_the_list_starts_with_the_users_recipes_and_groups_the_others(self) -> None:
         ungrouped = self.just().partition("\n\n")[0]
-        self.assertEqual(re.findall(r"(?m)^ +([\w-]+)", ungrouped), ["check", "explore", "replay", "test"])
+        self.assertEqual(re.findall(r"(?m)^ +([\w-]+)", ungrouped), ["check", "explore", "replay", "review", "test"])
 
     def test_check_passes_on_its_arguments_and_its_exit_code(self) -> None:
         self.just("check", "replication/4.4/fast-fail-over", "--rule", "KIP-279=undone", code=1)

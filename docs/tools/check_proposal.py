@@ -45,6 +45,10 @@ def copy_repository(folder: Path) -> None:
         shutil.copy(ROOT / name, folder / name, follow_symlinks=False)
     # Otherwise `git apply` would resolve its paths in a repository above the folder.
     subprocess.run(["git", "init", "--quiet"], cwd=folder, check=True)
+    # The baseline of a review is a commit.
+    subprocess.run(["git", "add", "--all"], cwd=folder, check=True)
+    author = ["-c", "user.name=fencepost", "-c", "user.email=fencepost@example.org"]
+    subprocess.run(["git", *author, "commit", "--quiet", "--message", "The unpatched sources"], cwd=folder, check=True)
 
 
 def main() -> int:

@@ -134,8 +134,7 @@ proposals:
     - The review of PR 4882
     - It returns to the behaviour before KIP-101, which can lose a committed record.
   unknown-epoch-to-high-watermark:
-    configuration: replication/kip-320+unknown-epoch-to-high-watermark/lost-message
-    property: P1d
+    configuration: replication/kip-320+unknown-epoch-to-high-watermark/fast-fail-over:rule.KAFKA-7415=undone
     reason:
     - The review of PR 4882
     - Brokers on the older protocol use the leader's offset here, so an upgrade would bring the high watermark back.
@@ -144,6 +143,7 @@ proposals:
     property: P3
   future-replica-marked:
     configuration: replication/future-replica-marked/disk-away
+    taken: {future_replica: asks}
     property: P1c
     names: [initial offset, mark for truncation]
     reason:
@@ -151,18 +151,21 @@ proposals:
     - A future replica that is offline misses the current replica's truncation.
   future-replica-asks-once:
     configuration: replication/future-replica-asks-once/epoch-that-the-current-replica-lost
+    taken: {future_replica: asks}
     property: P2a
     reason:
     - The review of PR 4882
     - A replica that uses leader epochs should go on truncating until the logs agree.
   batch-base-after-cut:
     configuration: replication/batch-base-after-cut/middle-of-a-batch
+    taken: {batch_cut: target}
     property: P3
     reason:
     - The review of PR 4882
     - It was not rejected, but left to a separate Jira issue.
   kip-320-first-try:
     configuration: replication/kip-320-first-try/expected-epoch
+    taken: {request_epoch: current}
     property: P1c
     names: [expected epoch, expected next epoch]
     reason:
@@ -170,16 +173,19 @@ proposals:
     - Model checking showed that committed records can be lost unless the leader knows that all in-sync followers are in its epoch.
   leader-detects:
     configuration: consumer/leader-detects/replaced-record
+    taken: {detection: validation}
     property: P5-told
     names: [LOG_TRUNCATION, minimum expected epoch]
   leader-detects-not-after-seek:
     configuration: consumer/leader-detects-not-after-seek/seek-to-offset
+    taken: {detection: validation}
     property: P5-told
     reason:
     - The thread of KIP-320
     - After a seek to a plain offset, the consumer misses some truncations, which weakens the KIP's guarantee.
   find-offsets:
     configuration: consumer/find-offsets/look-up-then-seek
+    taken: {detection: validation, lookup: seek-with-epoch}
     property: P5-told
     names: [findOffset, lookupOffsets, offsetsForLeaderEpochs, Approach 2]
     reason:
@@ -187,6 +193,7 @@ proposals:
     - The log can be truncated again between the lookup and the first fetch.
   seek-to-nearest:
     configuration: consumer/seek-to-nearest/stored-no-policy
+    taken: {lookup: seek-with-epoch}
     property: P5-exception
     names: [closest]
     reason:
@@ -194,6 +201,7 @@ proposals:
     - It always swallows the truncation, so an application cannot ask for an exception.
   checkpoint-pair:
     configuration: compaction/checkpoint-pair/frequent-rounds
+    taken: {tombstones: batch-header, markers: batch-header}
     property: L2
     names: [KIP-515, checkpoint file]
     reason:
@@ -201,9 +209,11 @@ proposals:
     - It fixes only tombstones, because transaction markers do not become removable in the order of their offsets.
   checkpoint-list:
     configuration: compaction/checkpoint-list/altered-retention
+    taken: {tombstones: batch-header, markers: batch-header}
     property: S7
   record-header:
     configuration: compaction/record-header/altered-retention
+    taken: {tombstones: batch-header, markers: batch-header}
     property: S7
     names: [__deleteHorizonMs, internal header]
     reason:
@@ -211,18 +221,21 @@ proposals:
     - A delete horizon in the batch header is more general, more accurate and simpler.
   tombstones-only:
     configuration: compaction/tombstones-only/markers
+    taken: {markers: batch-header}
     property: S7
     reason:
     - The thread of KIP-534
     - Transaction markers have the same problem, and a large change should not solve only one case.
   revocation-epoch:
     configuration: fencing/revocation-epoch-bumped/two-members-two-targets
+    taken: {commit_check: assignment-epoch}
     property: S4
     reason:
     - KIP-1251
     - It makes the race rarer, but spurious ILLEGAL_GENERATION errors remain.
   client-exclusion:
     configuration: fencing/client-exclusion/one-commit-answer-lost
+    taken: {client: free, commit_check: assignment-epoch}
     property: S4
     names: [mutually exclusive]
     reason:
@@ -230,6 +243,7 @@ proposals:
     - It is a workaround, and would probably need a larger change to the Java client's APIs.
   client-listener:
     configuration: fencing/client-listener/one-commit-answer-lost
+    taken: {client: free, commit_check: assignment-epoch}
     property: L4
     names: [rebalance listener, ConsumerRebalanceListener, onPartitionsRevoked, onPartitionsLost, application-retriable]
     reason:

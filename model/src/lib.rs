@@ -25,6 +25,7 @@ mod bugs;
 mod cause;
 mod check;
 mod commands;
+mod compare;
 mod demos;
 mod embedded;
 mod error;

@@ -6,10 +6,10 @@
 use std::cell::Cell;
 use std::time::Duration;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 /// The usual duration of each kind of work.
-#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Prices {
     /// A successor that the explicit search generates.
@@ -39,7 +39,26 @@ pub(crate) fn counts_diagrams() -> bool {
 }
 
 pub fn spend(count: u64, price: fn(Prices) -> u64) {
-    SPENT.set(SPENT.get() + Duration::from_nanos(count * price(PRICES.get())));
+    charge(Duration::from_nanos(count * price(PRICES.get())));
+}
+
+/// The prices of this thread, and the work that it may still do. Another process needs both to work for it.
+#[must_use]
+pub fn allowance() -> (Prices, Duration) {
+    (PRICES.get(), LIMIT.get().saturating_sub(SPENT.get()))
+}
+
+/// Counts the work that another process has done for this thread.
+pub fn charge(cost: Duration) {
+    SPENT.set(SPENT.get() + cost);
+}
+
+/// Runs `work` without counting it.
+pub fn uncounted<T>(work: impl FnOnce() -> T) -> T {
+    let before = SPENT.get();
+    let result = work();
+    SPENT.set(before);
+    result
 }
 
 /// Returns the result of `work`, and its cost.

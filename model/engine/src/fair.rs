@@ -88,7 +88,7 @@ pub(crate) fn steps<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> Ste
 }
 
 /// The result of some fair runs.
-#[derive(Default)]
+#[derive(Default, serde::Serialize, serde::Deserialize)]
 pub struct Runs {
     pub decided: u64,
     /// For each goal that a run did not meet, the shortest path to the start of such a run.

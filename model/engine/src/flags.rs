@@ -5,7 +5,7 @@ use super::protocol::Protocol;
 use super::world::{World, WorldState};
 
 /// The properties that a state violates and the antecedents that it meets, one bit each.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct PropertyFlags {
     pub failed: u64,
     pub applied: u64,

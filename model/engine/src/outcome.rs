@@ -15,17 +15,17 @@ pub trait Compared<P: Protocol> {
     fn outcome(&self, _world: &World<P>, _state: &WorldState<P>) -> Impact {
         Impact::default()
     }
-    /// True if the step gives an error to an application or an operator. The result is cached with that of the step's
-    /// handler, so it may depend only on what that reads and sends.
-    fn refuses(&self, _before: &WorldState<P>, _action: &ActionOf<P>, _after: &WorldState<P>) -> bool {
-        false
+    /// What the step shows to a client or an operator. The result is cached with that of the step's handler, so it may
+    /// depend only on what that reads and sends.
+    fn output(&self, _before: &WorldState<P>, _action: &ActionOf<P>, _after: &WorldState<P>) -> Option<Output> {
+        None
     }
 }
 
 impl<P: Protocol> Compared<P> for () {}
 
 /// How a comparison treats a timer. A delivery is always due.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Role {
     /// The system takes the step sooner or later, as it delivers a message. Each side has its own timing.
     Due,
@@ -35,13 +35,45 @@ pub enum Role {
     Event,
 }
 
+/// Something that a client or an operator sees. It has their terms, and so no internal epoch.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub struct Output {
+    /// What it is about, as in "a commit".
+    pub noun: String,
+    /// Completes "a commit is", as "accepted" does. With the noun, it is the output's *kind*.
+    pub result: String,
+    /// Equal for the different results of one request.
+    pub subject: String,
+    /// A whole clause with the values, as in "the coordinator accepts commit 1 of member a".
+    pub text: String,
+}
+
+impl Output {
+    /// An output whose subject is its noun.
+    #[must_use]
+    pub fn new(noun: &str, result: &str, text: String) -> Self {
+        Self { noun: noun.to_owned(), result: result.to_owned(), subject: noun.to_owned(), text }
+    }
+
+    #[must_use]
+    pub fn about(self, subject: String) -> Self {
+        Self { subject, ..self }
+    }
+
+    /// For a model that declares no other output.
+    #[must_use]
+    pub fn rejection() -> Self {
+        Self::new("a request", "rejected", "a request is rejected".to_owned())
+    }
+}
+
 /// What a state means for users.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
 pub struct Impact {
     /// The acknowledged records that are lost, one bit each. A model may use one bit for all of them.
-    pub lost: u8,
+    pub lost: u16,
     /// The acknowledged records, whether lost or not.
-    pub acknowledged: u8,
+    pub acknowledged: u16,
     /// One bit per [`Service`].
     pub services: u8,
     /// True if the model does not say how the system continues, as after an exception.

@@ -13,7 +13,7 @@ use crate::protocol::Protocol;
 use crate::world::{ActionOf, World, WorldState};
 
 /// A path as the index of an initial state followed by action indices. Its text form is `0/0/3`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
 pub struct Indices(pub Vec<usize>);
 
 /// The maximum number of steps in a parsed path. A longer path indicates a corrupt file.
@@ -57,7 +57,7 @@ impl FromStr for Indices {
 }
 
 /// An error from parsing a path or following it in a model.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
 pub enum PathError {
     /// The text is not a list of numbers separated by `/`, or is too long.
     #[error("`{0}` is not a path; write indices, as in 0/0/3")]

@@ -23,7 +23,7 @@ use crate::world::{Control, World};
 const INTERVAL: Duration = Duration::from_millis(50);
 
 /// The time and memory that a search used.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Cost {
     /// The elapsed wall-clock time, in seconds.
     pub seconds: f64,
@@ -38,7 +38,7 @@ impl Cost {
 }
 
 /// The result of a search that counts the states and checks all properties.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Counted {
     /// The state counts and the depth.
     pub progress: Progress,

@@ -6,10 +6,11 @@
 use std::fmt::Display;
 use std::ops::Range;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// A state, and what the step that led to it did. A protocol without pictures uses the empty default.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(bound(deserialize = "'de: 'static"))]
 pub struct Scene {
     pub columns: Vec<String>,
     pub rows: Vec<Row>,
@@ -71,7 +72,7 @@ impl Scene {
     }
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Event {
     pub text: String,
     /// The lane that an output comes from, if it is not the step's.
@@ -80,7 +81,7 @@ pub struct Event {
 }
 
 /// One actor in a [`Scene`].
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Row {
     pub(crate) name: String,
     /// Named values, such as the leader epoch.
@@ -101,7 +102,7 @@ pub struct Row {
     pub(crate) beliefs: Vec<Belief>,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, strum::IntoStaticStr, Deserialize)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Status {
@@ -119,7 +120,7 @@ impl Status {
     }
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Belief {
     pub(crate) name: &'static str,
     pub(crate) believed: String,
@@ -179,7 +180,7 @@ impl Row {
     }
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Cell {
     pub(crate) column: u8,
     /// An index into the palette. The text or the notes must say the same in words.
@@ -196,7 +197,8 @@ impl Cell {
 }
 
 /// A violation in concrete values.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(bound(deserialize = "'de: 'static"))]
 pub struct Harm {
     pub text: String,
     /// The cells that break the property: a row's name, a column and a short label.

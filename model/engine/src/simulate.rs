@@ -10,7 +10,7 @@ use crate::world::{ActionOf, World, WorldState};
 /// The `SplitMix64` random number generator.
 ///
 /// It is implemented here so that a dependency update cannot change the paths that a seed gives.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Random(u64);
 
 impl Random {

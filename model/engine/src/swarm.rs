@@ -23,7 +23,7 @@ const ROUTINE_WEIGHTS: [usize; 4] = [1000, 1000, 1000, 10];
 const FAULT_WEIGHTS: [usize; 5] = [300, 100, 30, 10, 3];
 
 /// The result of some walks.
-#[derive(Default)]
+#[derive(Default, serde::Serialize, serde::Deserialize)]
 pub struct Sample {
     pub walks: u64,
     /// The preconditions that some state met and the conditions that it left, among those that were asked for.

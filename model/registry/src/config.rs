@@ -29,7 +29,7 @@ use fencepost_engine::protocol::{Configuration, Tier, Walks};
 /// Its keys and values are text that nothing has checked yet, and a later value replaces an earlier one. Several
 /// questions can mean the same configuration, so compare those of their instances: [`ModelInstance::question`] has one
 /// spelling per configuration. Only [`Self::parse`] reads a name, and only `Display` prints one.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Question {
     pub base: String,
     pub bounds: Vec<(String, String)>,
@@ -38,6 +38,8 @@ pub struct Question {
     pub walks: Option<Walks>,
     /// True to check every property in every state, even after an event that it excludes, such as an unclean election.
     pub unconditional: bool,
+    /// True if the baseline program of [`Registry::against`] runs it. Only a review of a patch asks such questions.
+    pub is_unpatched: bool,
 }
 
 /// The longest walk. Each step of a counterexample is kept in memory.
@@ -62,6 +64,8 @@ pub struct ResolvedConfig<S = Arc<dyn ModelInstance>> {
     pub warnings: Vec<String>,
     /// If the name has a release that is the same as a variant within these bounds, the question with that variant.
     pub equivalent: Option<Question>,
+    /// True if this program runs it as a patch to another.
+    pub is_patched: bool,
 }
 
 impl<S> ResolvedConfig<S> {
@@ -76,13 +80,36 @@ impl<S> ResolvedConfig<S> {
             changed_rules: Vec::new(),
             warnings: Vec::new(),
             equivalent: None,
+            is_patched: false,
         }
     }
 
     fn map<T>(self, convert: impl FnOnce(S) -> T) -> ResolvedConfig<T> {
-        let Self { instance, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent } = self;
+        let Self {
+            instance,
+            protocol,
+            bounds,
+            rules,
+            assumptions,
+            notes,
+            changed_rules,
+            warnings,
+            equivalent,
+            is_patched,
+        } = self;
         let instance = convert(instance);
-        ResolvedConfig { instance, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent }
+        ResolvedConfig {
+            instance,
+            protocol,
+            bounds,
+            rules,
+            assumptions,
+            notes,
+            changed_rules,
+            warnings,
+            equivalent,
+            is_patched,
+        }
     }
 }
 
@@ -180,6 +207,9 @@ impl fmt::Display for Question {
         if let Some(Walks { seed, number, steps }) = self.walks {
             write!(formatter, ":walks={number},{seed},{steps}")?;
         }
+        if self.is_unpatched {
+            formatter.write_str(" without the patch")?;
+        }
         Ok(())
     }
 }
@@ -213,7 +243,10 @@ impl Registry {
             config.instance = config.instance.with_walks(walks);
             config.equivalent = None;
         }
-        Ok(config)
+        if question.is_unpatched {
+            return self.baseline.as_ref().expect("only a review of a patch asks for its baseline").configure(config);
+        }
+        Ok(ResolvedConfig { is_patched: self.baseline.is_some(), ..config })
     }
 
     fn with_changes(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {
@@ -339,6 +372,7 @@ fn configure_from<P: Tunable>(
         changed_rules: design.changed_rules.clone(),
         warnings,
         equivalent,
+        is_patched: false,
     })
 }
 
@@ -351,6 +385,7 @@ fn spelled(asked: &Question, naming: &Naming, bounds: &[About]) -> Question {
         walks: None,
         // Any other question becomes unconditional only if its model has conditions.
         unconditional: asked.unconditional && asked.has_starter_bounds(),
+        is_unpatched: false,
     }
 }
 

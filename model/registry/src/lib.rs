@@ -3,6 +3,7 @@
 #![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
 #![allow(rustdoc::private_intra_doc_links, reason = "its readers work on it, and document the private items too")]
 
+pub mod baseline;
 mod changes;
 pub mod config;
 mod instance;
@@ -21,7 +22,9 @@ pub mod traces;
 use std::sync::Arc;
 
 use self::instance::Typed;
-pub use self::instance::{Claims, Describe, ModelInstance, Paths, Property, Sampling, Search, Stories};
+pub use self::instance::{
+    Claims, Describe, Found, Lean, ModelInstance, Paths, Property, Query, Sampling, Search, Stories, Until,
+};
 pub use self::names::{UnknownName, matches};
 use self::registration::Registration;
 use self::shipped::Shipped;
@@ -37,6 +40,7 @@ use fencepost_engine::state_space::StateSpace;
 pub const OWN_MODEL: &str = "(own)";
 
 /// A registered protocol.
+#[derive(Clone)]
 pub struct Entry {
     /// The protocol's name.
     pub name: &'static str,
@@ -71,6 +75,8 @@ impl Entry {
 pub struct Registry {
     /// The protocols, in the order of the report.
     pub protocols: Vec<Entry>,
+    /// The program that runs every [unpatched](config::Question::is_unpatched) question.
+    baseline: Option<Arc<baseline::Program>>,
 }
 
 impl Registry {
@@ -82,6 +88,18 @@ impl Registry {
             registry.protocols.last_mut().expect("it was just added").shipped = Some(protocol);
             registry
         })
+    }
+
+    /// The same protocols, for a review of this program as a patch to `baseline`.
+    #[must_use]
+    pub fn against(&self, baseline: baseline::Program) -> Self {
+        Self { protocols: self.protocols.clone(), baseline: Some(Arc::new(baseline)) }
+    }
+
+    /// The argument of [`Self::against`].
+    #[must_use]
+    pub fn baseline(&self) -> Option<&baseline::Program> {
+        self.baseline.as_deref()
     }
 
     /// Adds a protocol, which is searched without caching. It replaces any other protocol of the same name.

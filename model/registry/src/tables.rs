@@ -65,9 +65,9 @@ impl<P: Tunable> Tables<P> {
     }
 }
 
-type Cache<K, V> = Mutex<HashMap<K, Arc<V>>>;
+pub(super) type Cache<K, V> = Mutex<HashMap<K, Arc<V>>>;
 
-fn cached<K: Eq + Hash, V>(
+pub(super) fn cached<K: Eq + Hash, V>(
     cache: &Cache<K, V>,
     key: K,
     build: &dyn Fn() -> Result<V, QuestionError>,

@@ -10,12 +10,11 @@ use fencepost_engine::limits::{Limits, Silent, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
 use fencepost_engine::script::Script;
-use fencepost_engine::state_space::StateSpace;
-use fencepost_engine::survey::{Request, SearchResult, Strategy};
+use fencepost_engine::survey::Strategy;
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::terms;
-use fencepost_registry::{GENERAL, ModelInstance, Registry};
+use fencepost_registry::{GENERAL, Lean, ModelInstance, Query, Registry, Until};
 use serde_json::Value;
 
 use super::trigger::Steps;
@@ -199,27 +198,13 @@ impl<'a> Diagnoser<'a> {
         property: usize,
         limits: &Limits,
     ) -> Result<Option<Case>, StopReason> {
-        let Ok(config) = self.registry.configure(question) else { return Ok(None) };
-        let (space, enough) =
-            (config.instance.state_space(), |survey: &SearchResult| survey.violation(property).is_some());
-        let request = Request {
-            properties: 1 << property,
-            enough: &enough,
-            strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
-            lean: space.as_ref().is_some_and(StateSpace::has_lean_paths),
-            ..Request::new(limits, &Silent)
-        };
-        let is_exhaustive = space.is_some();
-        let Shortest { path, cut, .. } = match space {
-            Some(space) => space.survey(&request).shortest(property),
-            None => config.instance.shortest(property, limits, &Silent),
-        };
-        let Some(path) = path else { return cut.map_or(Ok(None), Err) };
-        let (question, script) = (question.clone(), config.instance.script(&path));
-        if !is_exhaustive {
-            return Ok(self.case(question, property, &script));
-        }
-        Ok(Some(Case { question, config, property, path, shortest: true, script }))
+        let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
+        self.first(
+            question,
+            property,
+            Query { properties: 1 << property, until: Until::AllFail, strategy, lean: Lean::IfExact },
+            limits,
+        )
     }
 
     /// The shortest violation, by the search with which `check` decides one property. An error means that it is undecided.
@@ -230,19 +215,33 @@ impl<'a> Diagnoser<'a> {
         limits: &Limits,
     ) -> Result<Option<Case>, StopReason> {
         let question = Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() };
-        let Ok(config) = self.registry.configure(&question) else { return Ok(None) };
-        let request = Request {
-            properties: 1 << property,
-            stops_at: 1 << property,
-            forgets: true,
-            strategy: Engine::Auto.strategy(None),
-            ..Request::new(limits, &Silent)
+        let strategy = Engine::Auto.strategy(None);
+        self.first(
+            &question,
+            property,
+            Query { properties: 1 << property, until: Until::Decided, strategy, lean: Lean::Never },
+            limits,
+        )
+    }
+
+    fn first(
+        &self,
+        question: &Question,
+        property: usize,
+        query: Query,
+        limits: &Limits,
+    ) -> Result<Option<Case>, StopReason> {
+        let Ok(config) = self.registry.configure(question) else { return Ok(None) };
+        let Some(found) = config.instance.find(query, limits) else {
+            let Shortest { path, cut, .. } = config.instance.shortest(property, limits, &Silent);
+            let Some(path) = path else { return cut.map_or(Ok(None), Err) };
+            return Ok(self.case(question.clone(), property, &config.instance.script(&path)));
         };
-        let space = config.instance.state_space().expect("the question takes no walks");
-        let Shortest { path, cut, .. } = space.survey(&request).shortest(property);
-        let Some(path) = path else { return cut.map_or(Ok(None), Err) };
+        let Some((_, path)) = found.paths.into_iter().find(|(index, _)| *index == property) else {
+            return found.counted.cut.map_or(Ok(None), Err);
+        };
         let script = config.instance.script(&path);
-        Ok(Some(Case { question, config, property, path, shortest: true, script }))
+        Ok(Some(Case { question: question.clone(), config, property, path, shortest: true, script }))
     }
 
     /// The shortest violation of each property that one search finds within `limits`.
@@ -250,9 +249,13 @@ impl<'a> Diagnoser<'a> {
         let search = || {
             let instance = self.registry.configure(question).ok()?.instance;
             let strategy = Strategy::Beyond(EXPERIMENT_STATES);
-            let survey = instance.state_space()?.survey(&Request { strategy, ..Request::new(limits, &Silent) });
-            let case = |property| self.case(question.clone(), property, &instance.script(&survey.violation(property)?));
-            Some((0..instance.properties().len()).filter_map(case).collect())
+            let query = Query { properties: u64::MAX, until: Until::AnyFails(0), strategy, lean: Lean::Never };
+            let paths = instance.find(query, limits)?.paths.into_iter();
+            Some(
+                paths
+                    .filter_map(|(property, path)| self.case(question.clone(), property, &instance.script(&path)))
+                    .collect(),
+            )
         };
         self.once(question, None, limits, &|| search().unwrap_or_default())
     }

@@ -3,6 +3,7 @@
 use fencepost_bugs::Bug;
 use fencepost_engine::path::Indices;
 use fencepost_registry::ModelInstance;
+use fencepost_registry::config::Question;
 
 use super::fitting_limits;
 use super::limits::judges_a_handler;
@@ -71,7 +72,12 @@ impl Diagnoser<'_> {
 
     /// A bug's own example has that bug, and so has a configuration that a finding lists.
     fn recorded(&self, case: &Case) -> Option<Cause> {
-        let (name, id) = (case.config.instance.name(), case.property_id());
+        // The record describes no patch.
+        if case.config.is_patched {
+            return None;
+        }
+        let name = &Question { is_unpatched: false, ..case.config.question().clone() }.to_string();
+        let id = case.property_id();
         let has_steps = |path: &&str| path.parse::<Indices>().is_ok_and(|own| own.0.starts_with(&case.path.0));
         let example = |bug: &'static Bug| {
             let [design, property, path @ ..] = &bug.example[..] else { return None };
@@ -88,10 +94,10 @@ impl Diagnoser<'_> {
         fixed_bugs(&case.config).find_map(example).or_else(finding)
     }
 
-    /// A rule of the user's can open a shorter way to a known cause. That cause's conditions are then on the path, and its
+    /// A rule or a patch of the user's can open a shorter way to a known cause. That cause's conditions are then on the path, and its
     /// fix stops the violation although the rule stays. A rule that has a flaw on record keeps the blame.
     fn reached_earlier(&self, cause: &Cause, case: &Case) -> Option<Cause> {
-        let Cause::Design(undoing @ Repair::Rule { key, .. }) = cause else { return None };
+        let Cause::Design(undoing @ (Repair::Rule { .. } | Repair::Patch)) = cause else { return None };
         let has_flaw = !rejected_in(&case.config).is_empty() || self.undone(cause, case).is_some();
         if has_flaw || !undoing.undoes_a_change(&case.config) {
             return None;
@@ -99,7 +105,7 @@ impl Diagnoser<'_> {
         let has_harm = |one: &&Bug| one.protocol == case.config.model() && one.properties.contains(&case.property_id());
         let findings = Bug::modelled_findings().filter(has_harm).map(Cause::Finding).filter(|known| known.fits(case));
         let stops = |fix: Repair| {
-            !fix.changes(key)
+            !matches!(undoing, Repair::Rule { key, .. } if fix.changes(key))
                 && !self.survives(case, [&fix])
                 && self.remaining(&self.lowered(case.clone()), [&fix]).is_none()
         };

@@ -196,7 +196,9 @@ impl<'a> Comparison<'a> {
             // No fix is named for a loss that the settings permit.
             Cause::Permitted(_) => None,
             // The step is then the violation, and the runs have differed since an earlier one.
-            Cause::Design(Repair::Rule { .. }) | Cause::Several | Cause::Unknown if self.diverges => None,
+            Cause::Design(Repair::Rule { .. } | Repair::Patch) | Cause::Several | Cause::Unknown if self.diverges => {
+                None
+            }
             _ => self.violating.timeline.instead(&self.fix?.timeline, step),
         }
     }

@@ -300,7 +300,7 @@ impl Diagnoser<'_> {
         // The repair has removed this violation if the one that remains has a cause of its own. That is a known one, or a
         // rule of the user's that these steps do not need. A mutant can break the very fix, so it explains nothing.
         let is_explained = |other: &Case| match self.cause_within_bounds(other) {
-            Cause::Design(repair @ Repair::Rule { .. }) => {
+            Cause::Design(repair @ (Repair::Rule { .. } | Repair::Patch)) => {
                 repair.undoes_a_change(&case.config) && self.survives(case, [&repair])
             }
             cause => !cause.is_new(),

@@ -8,7 +8,7 @@
   so it drops a committed record.
 +unknown-epoch-to-high-watermark: >-
   A follower that cannot look up the response's epoch falls back to its lagging high watermark, which could drop a
-  committed record. The model never gets there, because a follower without epochs sends no request.
+  committed record. Only a release without the fix of KAFKA-7415 gets there, and there the fallback prevents a divergence.
 +one-round: >-
   The follower truncates once, although it lacks the response's epoch, so it keeps records that diverge in an earlier epoch.
 future_replica=currents-offset: >-
@@ -18,7 +18,8 @@ future_replica=asks-once: >-
   The future replica looks up its latest epoch only once. If the current replica lacks that epoch, the logs can diverge
   below the offset in the response.
 batch_cut=batch-base: >-
-  After truncating inside a batch, the follower fetches from that batch's base offset, without comparing the records below it.
+  After truncating inside a batch, the follower fetches from that batch's base offset, so its high watermark
+  can reach the log end. Like the design that was taken, it does not compare the records below that offset.
 request_epoch=expected: >-
   A fetch carries the epoch of the follower's last record, which does not show that either broker has missed an election.
 detection=leader: >-

@@ -17,6 +17,8 @@ use fencepost_bugs::KafkaRelease;
 pub(crate) enum Repair {
     /// Removes the planted bug with this name.
     Mutant(String),
+    /// Runs the baseline program instead of this one.
+    Patch,
     Rule {
         key: String,
         value: String,
@@ -90,6 +92,7 @@ impl Repair {
     pub(super) fn removes(&self, bug: &'static Bug, config: &ResolvedConfig) -> bool {
         match self {
             Self::Mutant(mutant) => bug.mutant == Some(mutant.as_str()),
+            Self::Patch => false,
             Self::Rule { key, .. } => Self::within(bug, config).is_some_and(|fix| fix.changes(key)),
         }
     }
@@ -100,7 +103,7 @@ impl Repair {
             .filter(move |finding| finding.protocol == protocol && Self::of(finding).as_ref() == Some(self))
     }
 
-    /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
+    /// True if the repair removes a patch or a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
     pub(super) fn undoes_a_change(&self, config: &ResolvedConfig) -> bool {
         let Some(rule) = config.rules.iter().find(|rule| self.changes(&rule.name)) else { return true };
         let own = Self::rule(&rule.name, &text(&rule.value));
@@ -135,6 +138,12 @@ impl Repair {
         Self::all(config).iter().any(|fix| fix != self && fix.changes(key) && !fix.kafka_bugs(config).is_empty())
     }
 
+    /// False if it undoes a rule, the mutant or the patch of the user's design. It can name a cause, but no search applies it.
+    pub(crate) fn keeps_change(&self, design: &ResolvedConfig) -> bool {
+        let mut rules = design.changed_rules.iter();
+        matches!(self, Self::Rule { .. }) && rules.all(|(key, _)| !self.changes(key) && !self.implies(key))
+    }
+
     /// True if this change also sets that rule, which was once a part of it.
     pub(crate) fn implies(&self, rule: &str) -> bool {
         matches!(self, Self::Rule { key, .. } if is_part_of(rule, key))
@@ -159,6 +168,7 @@ impl fmt::Display for Repair {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Mutant(name) => write!(formatter, "without the mutant {name}"),
+            Self::Patch => formatter.write_str("without the patch"),
             Self::Rule { key, value, with } => {
                 write!(formatter, "with --rule {key}={value}")?;
                 with.iter().try_for_each(|(key, value)| write!(formatter, " --rule {key}={value}"))
@@ -180,6 +190,7 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
                     None => question.base = Name { mutant: None, ..name }.to_string(),
                 }
             }
+            Repair::Patch => question.is_unpatched = true,
             Repair::Rule { key, value, with } => {
                 question.rules.push((key.clone(), value.clone()));
                 question.rules.extend_from_slice(with);
@@ -204,10 +215,12 @@ impl Repair {
         Self::all(config).into_iter().filter(|repair| repair.undoes_a_change(config)).collect()
     }
 
-    /// The repairs of a design, in the order in which they are tried: its mutant, Kafka's later fixes, its other
+    /// The repairs of a design, in the order in which they are tried: its patch, its mutant, Kafka's later fixes, its other
     /// differences from Kafka, the findings' fixes, and the fixed variant's other rules.
     pub(crate) fn all(config: &ResolvedConfig) -> Vec<Self> {
-        let Some([kafka, fixed]) = kafka_and_fixed(config) else { return Vec::new() };
+        let Some([kafka, fixed]) = kafka_and_fixed(config) else {
+            return Vec::from_iter(config.is_patched.then_some(Repair::Patch));
+        };
         let name = config.question().parts();
         // A model can also show a finding of another model, and have its rule.
         let is_shared = |finding: &Bug| {
@@ -218,6 +231,7 @@ impl Repair {
             .filter_map(Repair::of)
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());
+        first.extend(config.is_patched.then_some(Repair::Patch));
         first.extend(name.mutant.filter(|_| !super::keeps_mutant()).map(|mutant| Repair::Mutant(mutant.to_owned())));
         // The rules that no variant has are the bugs of a release.
         let (bugs, rules): (Vec<_>, Vec<_>) = config.rules.iter().partition(|rule| kafka.get(&rule.name).is_none());

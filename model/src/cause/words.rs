@@ -64,7 +64,8 @@ impl Diagnosis {
     /// The name after `fails because`. Returns `None` if a file has no name for the cause, or must not blame its release.
     pub(crate) fn name_in_file(&self) -> Option<String> {
         let bug = self.kafka_bug().filter(|bug| !bug.is_withdrawn()).map(|bug| bug.name.to_owned());
-        let has_name = !self.came_later && !matches!(self.cause, Cause::Several | Cause::Unknown);
+        let has_name =
+            !self.came_later && !matches!(self.cause, Cause::Design(Repair::Patch) | Cause::Several | Cause::Unknown);
         bug.or_else(|| has_name.then(|| self.name()))
     }
 }
@@ -115,6 +116,7 @@ impl Cause {
             Self::Finding(finding) => finding.name.to_owned(),
             Self::FixedInKafka(bug, _) => bug.name.to_owned(),
             Self::Design(Repair::Mutant(mutant)) => mutant.clone(),
+            Self::Design(Repair::Patch) => "patch".to_owned(),
             Self::Design(Repair::Rule { key, .. }) => format!("rule-{key}"),
             Self::Limit(limit) => limit.cause_name().to_owned(),
             Self::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),

@@ -1,7 +1,4 @@
 //! The causes that a question file expects, as in `fails because lost-ack`.
-//!
-//! A search finds only a property's shortest violation. If a rule removes its cause, the search therefore runs again with
-//! that rule, until no violation is left or a cause has no rule.
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
@@ -9,11 +6,10 @@ use fencepost_bugs::Bug;
 use fencepost_bugs::Status;
 use fencepost_bugs::design::is_part_of;
 use fencepost_bugs::limits::KnownLimits;
-use fencepost_engine::limits::StopReason;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{Registry, UnknownName};
 
-use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired};
+use crate::cause::{Case, Cause, Repair};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String> {
@@ -49,42 +45,6 @@ pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry)
         .or_else(|| Bug::named(given).map(|bug| bug.cause_name().to_owned()))
         .map(|name| vec![name])
         .ok_or_else(|| UnknownName::new("cause", given, names.into_iter()))
-}
-
-/// The causes of one property's violations.
-pub(crate) struct Causes {
-    /// Each cause with its violation, which has the rules of the causes before it.
-    pub(crate) found: Vec<(Diagnosis, Case)>,
-    /// The limit that ended the search for a further cause.
-    pub(crate) cut: Option<StopReason>,
-}
-
-impl Causes {
-    /// Starts from the shortest violation, and stops after a cause for which `goes_on` is false. `search` finds the
-    /// same property's violation under other rules.
-    pub(crate) fn behind(
-        first: Case,
-        diagnoser: &Diagnoser<'_>,
-        search: &dyn Fn(&Question) -> Result<Option<Case>, StopReason>,
-        goes_on: &dyn Fn(&Diagnosis, &Case) -> bool,
-    ) -> Self {
-        let own = first.question.clone();
-        let (mut found, mut applied, mut next) = (Vec::new(), Vec::new(), Ok(Some(first)));
-        while let Ok(Some(case)) = next {
-            let diagnosis = diagnoser.diagnose(&case);
-            let cause = &diagnosis.cause;
-            // A known limit that appears only with a fix belongs to that fix.
-            let is_own = cause.limit().is_none() || diagnoser.moved(&case, own.clone()).is_some();
-            let repair =
-                cause.repair().filter(|repair| !applied.contains(repair) && (!is_own || goes_on(&diagnosis, &case)));
-            found.extend(is_own.then_some((diagnosis, case)));
-            next = repair.map_or(Ok(None), |repair| {
-                applied.push(repair);
-                search(&repaired(&own, &applied))
-            });
-        }
-        Self { found, cut: next.err() }
-    }
 }
 
 /// True if `names` has the cause, or the finding that it stands for.

@@ -11,7 +11,8 @@ use fencepost_registry::{ModelInstance, Registry};
 use super::effects::idle_rule;
 use super::judge::Remark;
 use super::outcome::{Run, run_of};
-use crate::cause::{Case, Diagnoser};
+use crate::cause::{Case, Diagnoser, Diagnosis};
+use crate::compare::Wanted;
 use crate::route::{BugRun, Column, Comparison, NamedBug, Table};
 
 #[derive(Default)]
@@ -41,9 +42,8 @@ impl Confirmations {
     fn add_bug(&mut self, bug: &NamedBug, tables: &[Table], runs: &[Run], registry: &Registry) {
         let buggy: Vec<_> = tables.iter().filter_map(|table| run_of(runs, table.before())).collect();
         let is_changed = tables.iter().any(|table| table.changes.is_some());
-        let show = if is_changed { within_own_bounds } else { on_own_steps };
         let finished = buggy.iter().filter(|run| run.unviolated.is_some());
-        let results: Vec<_> = finished.map(|run| show(bug, run, registry)).collect();
+        let results: Vec<_> = finished.map(|run| shown(bug, run, is_changed, registry)).collect();
         let remark = match results.iter().min_by_key(|result| result.is_err()) {
             Some(Ok(case)) => {
                 let fix = if bug.safe_fix().is_some() { " With its fix alone, the same steps do not." } else { "" };
@@ -116,49 +116,54 @@ fn is_stopped(bug: &NamedBug, case: &Case, diagnoser: &Diagnoser<'_>) -> bool {
     bug.fix.as_ref().is_none_or(|fix| !diagnoser.survives(case, [fix]))
 }
 
-/// The bug's counterexample, if its fix stops that.
-fn on_own_steps(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
-    let (diagnoser, instance, BugRun { property, path, .. }) =
-        (Diagnoser::quick(registry), &run.instance, &bug.shortest);
-    let violation = || {
-        let (_, _, shortest) = run.paths().find(|(_, id, _)| id == property)?;
-        let script = instance.stored_script(path.as_ref().unwrap_or(shortest)).ok()?;
-        diagnoser.case(instance.question().clone(), instance.find_property(property).ok()?, &script)
-    };
-    let case = violation().ok_or("does not appear")?;
-    if is_stopped(bug, &case, &diagnoser) { Ok(case) } else { Err("remains with its fix") }
-}
-
-/// A violation of the run that has the bug as its cause, and that its fix stops.
-fn within_own_bounds(bug: &NamedBug, run: &Run, registry: &Registry) -> Result<Case, &'static str> {
-    let (diagnoser, instance) = (Diagnoser::quick(registry), run.instance.as_ref());
+/// A violation of the run that is the bug, and that its fix stops. In the user's own bounds, any of its properties counts.
+fn shown(bug: &NamedBug, run: &Run, is_changed: bool, registry: &Registry) -> Result<Case, &'static str> {
+    let diagnoser = Diagnoser::quick(registry);
+    let instance = run.instance.as_ref();
     let BugRun { configuration, property, path } = &bug.shortest;
+    // For the bug's own property, its fix is enough, unless the steps are known to have another cause.
+    let is_same = |diagnosis: &Diagnosis, case: &Case| {
+        let has_cause =
+            if diagnosis.known().is_some() { bug.is_cause(diagnosis) } else { case.property_id() == property };
+        has_cause && is_stopped(bug, case, &diagnoser)
+    };
     let mut found: Vec<_> = run.paths().filter_map(|(_, id, path)| diagnoser.case_at(instance, path, id)).collect();
     found.sort_by_key(|case| case.property_id() != property);
-    let has_the_bug = |case: &&Case| {
-        // A brief table names only the causes of its rows.
-        let diagnosis = run.causes.get(case.property_id()).cloned().unwrap_or_else(|| diagnoser.diagnose(case));
-        // The caller has seen the bug's fix stop these steps. For the bug's own property, that is enough unless they are
-        // known to have another cause.
-        if diagnosis.known().is_some() { bug.is_cause(&diagnosis) } else { case.property_id() == property }
-    };
-    // A shorter violation with another cause can hide the bug's own steps.
-    let hidden = || {
-        let hiding = found.first().filter(|case| case.property_id() == property)?;
-        let usual = match path {
-            Some(path) => diagnoser.case_at(registry.resolve(configuration).ok()?.as_ref(), path, property),
-            None => {
-                diagnoser.shortest(&Question::parse(configuration).ok()?, hiding.property, &diagnoser.limits).ok()?
+    // A brief table names only the causes of its rows.
+    let diagnosis =
+        |case: &Case| run.causes.get(case.property_id()).cloned().unwrap_or_else(|| diagnoser.diagnose(case));
+    if is_changed
+        && let Some(case) =
+            found.iter().find(|case| is_stopped(bug, case, &diagnoser) && is_same(&diagnosis(case), case))
+    {
+        return Ok(case.clone());
+    }
+    // A shorter violation with another cause can hide the bug.
+    let first = found.first().filter(|case| case.property_id() == property);
+    let behind = |first: &Case| {
+        let example = match path {
+            Some(path) => diagnoser.case_at(registry.resolve(configuration).ok()?.as_ref(), path, property)?,
+            None if is_changed => {
+                diagnoser.searched(Question::parse(configuration).ok()?, first.property, &diagnoser.limits)?
+            }
+            None => first.clone(),
+        };
+        let search = |question: &Question| {
+            if *question == first.question {
+                Ok(Some(first.clone()))
+            } else {
+                diagnoser.decided(question, first.property, &diagnoser.limits)
             }
         };
-        diagnoser.moved(&usual?, hiding.question.clone())
+        let wanted = Wanted { known: &example, is_same: &is_same, may_apply: &|fix| Some(fix) != bug.fix.as_ref() };
+        wanted.find(&diagnoser, std::slice::from_ref(&first.question), &search).ok()?
     };
-    let is_fixed = |case: &Case| is_stopped(bug, case, &diagnoser);
-    let shown =
-        found.iter().filter(|case| is_fixed(case)).find(has_the_bug).cloned().or_else(|| hidden().filter(is_fixed));
-    shown.ok_or(match found.iter().any(|case| case.property_id() == property) {
-        _ if instance.walks().is_some() => "These random walks do not show the bug",
-        true => "These bounds show another cause, and not the bug",
-        false => "These bounds are too small to show the bug",
-    })
+    match first.and_then(behind) {
+        Some(case) if is_stopped(bug, &case, &diagnoser) => Ok(case),
+        Some(_) if !is_changed => Err("remains with its fix"),
+        _ if !is_changed => Err("does not appear"),
+        _ if instance.walks().is_some() => Err("These random walks do not show the bug"),
+        _ if first.is_some() => Err("These bounds show another cause, and not the bug"),
+        _ => Err("These bounds are too small to show the bug"),
+    }
 }

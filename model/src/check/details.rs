@@ -13,6 +13,7 @@ use super::schedule::Decider;
 use super::scope::{Unchecked, Unviolated};
 use super::story::{StoryReport, Variation};
 use crate::cause::CauseKeys;
+use crate::compare::{Compared, Effect};
 use crate::story::{Impossible, LeftOut};
 
 /// What the line of one violated property adds.
@@ -25,16 +26,24 @@ pub(super) struct OfViolation {
     /// False if only a random walk found the violation, so that a shorter one may exist.
     #[serde(skip_serializing_if = "Option::is_none")]
     shortest: Option<bool>,
+    /// What the change does to it, if the configuration has a baseline.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) change: Option<Effect>,
+    /// The other side of that comparison.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) other_configuration: Option<String>,
     #[serde(flatten)]
     cause: CauseKeys,
 }
 
 impl OfViolation {
-    pub(super) fn new(run: &Run, id: &str) -> Self {
+    pub(super) fn new(run: &Run, id: &str, compared: Option<&Compared>) -> Self {
         let is_sampled = run.is_sampled(id) || run.decider == Decider::Walks;
         Self {
             name: Some(run.property_name(id).to_owned()),
             shortest: is_sampled.then_some(false),
+            change: compared.map(|one| one.effect),
+            other_configuration: compared.and_then(|one| Some(one.other.as_ref()?.instance.name().to_owned())),
             cause: run.causes.get(id).map_or_default(CauseKeys::of),
         }
     }

@@ -3,16 +3,16 @@
 use std::sync::Arc;
 
 use fencepost_engine::limits::StopReason;
-use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
 use fencepost_registry::ModelInstance;
 
 use super::experiments::Experiments;
-use super::outcome::{Run, run_of};
+use super::outcome::Run;
 use super::own::ExpectedVerdict;
 use super::plan::Expects;
 use super::verdict::{Answer, Verdict, differences};
 use crate::cause::Diagnosis;
+use crate::compare::Effect;
 
 /// What is wrong with a run, besides its violations.
 #[derive(Clone)]
@@ -35,8 +35,6 @@ pub(crate) struct Judgement {
     pub(crate) idle_keys: Vec<String>,
     /// The causes of expected violations that their `fails because` does not name.
     pub(crate) refused_causes: Vec<Diagnosis>,
-    /// The ids of the properties whose violations its baseline does not have.
-    pub(crate) added: Vec<&'static str>,
     /// Enabled faults that never occurred, and missing work.
     pub(crate) warnings: Vec<String>,
 }
@@ -44,7 +42,6 @@ pub(crate) struct Judgement {
 pub(super) struct Judge<'a> {
     /// True if the results become the expected ones.
     pub(super) is_blessing: bool,
-    pub(super) runs: &'a [Run],
     /// What the named bugs have against some runs.
     pub(super) remarks: &'a [(Arc<dyn ModelInstance>, Remark)],
 }
@@ -52,8 +49,7 @@ pub(super) struct Judge<'a> {
 impl Judge<'_> {
     pub(super) fn judge(&self, run: &Run, experiments: Experiments) -> Judgement {
         let Experiments { remarks: of_experiments, refused_causes, seconds } = experiments;
-        let added = self.added(run);
-        let violations = self.violations(run, &added);
+        let violations = self.violations(run);
         let has_violation = violations.iter().any(|one| !one.as_expected);
         let mut cut = run.counted().cut;
         let mut sentences = Vec::new();
@@ -80,12 +76,12 @@ impl Judge<'_> {
         untested.extend(run.own().filter(|_| !idle_keys.is_empty()).map(|own| own.advice_on(&idle_keys)));
         let verdicts = [vec![self.summary(run, cut, sentences, seconds)], violations].concat();
         let untested = Some(untested.join(" ")).filter(|text| !text.is_empty());
-        Judgement { verdicts, untested, idle_keys, refused_causes, added, warnings }
+        Judgement { verdicts, untested, idle_keys, refused_causes, warnings }
     }
 
     /// True if the run fails, whatever its experiments show.
     pub(super) fn has_objection(&self, run: &Run) -> bool {
-        !self.remarks_on(run).is_empty() || self.violations(run, &self.added(run)).iter().any(|one| !one.as_expected)
+        !self.remarks_on(run).is_empty() || self.violations(run).iter().any(|one| !one.as_expected)
     }
 
     /// How the run differs from its story, its row, its bug and its question, besides its violations.
@@ -105,26 +101,21 @@ impl Judge<'_> {
         let mut remarks: Vec<_> = sentences.into_iter().map(Remark::Difference).collect();
         let of_bugs = self.remarks.iter().filter(|(instance, _)| Arc::ptr_eq(instance, &run.instance));
         remarks.extend(of_bugs.map(|(_, remark)| remark.clone()));
+        if run.job.expects == Expects::Baseline {
+            for id in run.effects.with(Effect::Undecided) {
+                let sentence =
+                    format!("the baseline may lack this violation of {}, but that is undecided", run.property_name(id));
+                remarks.push(Remark::Cut(StopReason::States, sentence));
+            }
+        }
         if let Some(own) = run.own() {
             remarks.extend(own.differences(run).into_iter().map(Remark::Difference));
         }
         remarks
     }
 
-    fn violations(&self, run: &Run, added: &[&str]) -> Vec<Verdict> {
-        run.results.shortest.iter().map(|(index, found)| self.violation(run, *index, found, added)).collect()
-    }
-
-    /// The baseline has a violation too if the same steps violate the property there, or if its own has the same cause.
-    fn added(&self, run: &Run) -> Vec<&'static str> {
-        let Some(baseline) = &run.job.baseline else { return Vec::new() };
-        let Some(other) = run_of(self.runs, baseline) else { return Vec::new() };
-        let has_cause =
-            |id: &str| run.causes.get(id).zip(other.causes.get(id)).is_some_and(|(own, its)| own.name() == its.name());
-        let is_added = |(index, id, path): &(usize, &'static str, &Indices)| {
-            !has_cause(id) && other.instance.follow(&run.instance.script(path), *index).is_none()
-        };
-        run.paths().filter(is_added).map(|(_, id, _)| id).collect()
+    fn violations(&self, run: &Run) -> Vec<Verdict> {
+        run.results.shortest.iter().map(|(index, found)| self.violation(run, *index, found)).collect()
     }
 
     /// `seconds` is the time of the run's experiments.
@@ -153,7 +144,7 @@ impl Judge<'_> {
         }
     }
 
-    fn violation(&self, run: &Run, index: usize, shortest: &Shortest, added: &[&str]) -> Verdict {
+    fn violation(&self, run: &Run, index: usize, shortest: &Shortest) -> Verdict {
         let property = run.instance.properties()[index];
         let found = match (&shortest.path, shortest.cut) {
             (Some(path), _) => Answer::FailsIn(path.steps() as u64),
@@ -166,7 +157,7 @@ impl Judge<'_> {
                 row.fails.get(property.id).map_or(Answer::Holds, |steps| Answer::FailsIn(*steps))
             }),
             (Expects::Question, Some(ExpectedVerdict::FailsIn(steps))) => Answer::FailsIn(*steps),
-            (Expects::Baseline, _) if !added.contains(&property.id) => accepted,
+            (Expects::Baseline, _) if !run.effects.adds(property.id) => accepted,
             (Expects::Question, Some(ExpectedVerdict::Fails)) | (Expects::Anything | Expects::Nothing, _) => accepted,
             (Expects::Question | Expects::Baseline, _) => Answer::Holds,
         };

@@ -10,6 +10,7 @@
 //! | [`spread`] | runs each search across several workers |
 //! | `confirmation` | whether the runs have shown a named bug |
 //! | `experiments` | the further searches that a question's verdict needs |
+//! | `compared` | compares a run with that of its baseline |
 //! | `judge` | decides each run's verdict, and starts no search |
 //! | [`verdict`] | the lines of the report, and the comparison with the matrix |
 //! | `details` | the further keys of those lines in JSON |
@@ -24,6 +25,7 @@
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
+pub(crate) mod compared;
 mod confirmation;
 pub(crate) mod counterexample;
 mod details;
@@ -58,6 +60,7 @@ use fencepost_registry::{Entry, ModelInstance, Registry, UnknownName};
 use crate::matrix::{Matrix, MatrixError, Row};
 
 use crate::search_choice::Engine;
+use compared::Effects;
 use confirmation::Confirmations;
 use experiments::Experiments;
 use judge::Judge;
@@ -168,7 +171,7 @@ impl Checker<'_> {
             report.blessed = bless(&matrices, &runs, options)?;
         }
         let remarks = &confirmations.remarks;
-        let judge = Judge { is_blessing: options.bless, runs: &runs, remarks };
+        let judge = Judge { is_blessing: options.bless, remarks };
         let mut experiments: Vec<_> =
             runs.iter().map(|run| Experiments::on(run, &judge, registry, &options.limits)).collect();
         // The columns that are only printed come last, so that they cannot use up the time of a verdict. They are as large
@@ -178,7 +181,9 @@ impl Checker<'_> {
             runs.extend(self.search(others, &[], false, None)?.0);
             experiments.resize_with(runs.len(), Experiments::default);
         }
-        let judge = Judge { is_blessing: options.bless, runs: &runs, remarks };
+        for index in 0..runs.len() {
+            runs[index].effects = Effects::of(&runs[index], &runs, registry, &options.limits);
+        }
         let judgements: Vec<_> = runs.iter().zip(experiments).map(|(run, made)| judge.judge(run, made)).collect();
         for (run, judgement) in runs.iter_mut().zip(judgements) {
             run.judged = judgement;

@@ -15,6 +15,7 @@ use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{ModelInstance, Registry};
 use fencepost_run::ledger::Conclusion;
 
+use super::compared::Effects;
 use super::counterexample::Counterexample;
 use super::details::{OfRun, OfViolation};
 use super::judge::Judgement;
@@ -26,6 +27,7 @@ use super::scope::Unviolated;
 use super::story::{StoryReport, Variation};
 use super::verdict::{Report, Verdict};
 use crate::cause::{Diagnosis, harm_rank};
+use crate::compare::Effect;
 use crate::matrix::Row;
 use crate::story::Story;
 
@@ -46,6 +48,8 @@ pub(crate) struct Run {
     pub(crate) ended_at_rows: bool,
     /// The causes of the violations, by the property's id.
     pub(crate) causes: BTreeMap<&'static str, Diagnosis>,
+    /// Its comparison with its baseline.
+    pub(crate) effects: Effects,
     pub(crate) judged: Judgement,
     /// That of the first of [`Self::violations`], if it is unexpected.
     pub(crate) counterexample: Option<Counterexample>,
@@ -93,6 +97,7 @@ impl Run {
             failed_assertion,
             ended_at_rows,
             causes,
+            effects: Effects::default(),
             judged,
             counterexample,
         }
@@ -280,6 +285,22 @@ impl CheckResult {
         ledger.close()
     }
 
+    /// The violations of the run's baseline that the user's change fixes, or for which that is undecided.
+    fn fixed_by(&self, run: &Run) -> Vec<Verdict> {
+        let is_users = run.job.is_asked || run.job.expects == Expects::Baseline;
+        let Some(baseline) = run.job.baseline.as_ref().and_then(|config| self.column(config)) else {
+            return Vec::new();
+        };
+        let mut all = Vec::new();
+        for (id, compared) in
+            run.effects.of_baseline.iter().filter(|(_, one)| is_users && one.effect != Effect::Unchanged)
+        {
+            let of_violation = OfViolation::new(baseline, id, Some(compared));
+            all.extend(baseline.violation(id).map(|line| Verdict { of_violation, ..line.clone() }));
+        }
+        all
+    }
+
     /// The report with all its details.
     pub(crate) fn detailed_report(&self) -> Report {
         let conclusion = self.conclusion();
@@ -287,11 +308,14 @@ impl CheckResult {
         for run in self.runs() {
             verdicts.push(Verdict { of_run: OfRun::new(run, &conclusion), ..run.summary().clone() });
             for line in &run.judged.verdicts[1..] {
-                verdicts.push(Verdict { of_violation: OfViolation::new(run, &line.property), ..line.clone() });
+                let compared = run.effects.of_design.get(line.property.as_str());
+                verdicts
+                    .push(Verdict { of_violation: OfViolation::new(run, &line.property, compared), ..line.clone() });
             }
         }
         Report {
             verdicts,
+            fixed: self.runs().iter().flat_map(|run| self.fixed_by(run)).collect(),
             not_run: self.plan.not_run.clone(),
             assumptions: self.plan.assumptions.clone(),
             ..self.report.clone()

@@ -10,11 +10,12 @@ use fencepost_engine::program;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
-use super::causes::{Causes, is_among};
+use super::causes::is_among;
 use super::judge::Remark;
 use super::outcome::Run;
 use super::scope::{Standing, has_only_faults_to_test, idleness};
 use crate::cause::{Case, Diagnoser, Diagnosis, Length};
+use crate::compare::Causes;
 use crate::story::{Story, is_given};
 
 #[derive(Clone)]

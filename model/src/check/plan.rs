@@ -9,7 +9,7 @@ use fencepost_registry::{ModelInstance, Registry, matches};
 use super::CheckError;
 use super::own::OwnCheck;
 use super::rows::{Columns, Rows};
-use crate::route::{Column, Comparison, Table};
+use crate::route::{Column, Comparison, Rejected, Table};
 
 /// A check of more configurations than this lists them by protocol, except for those that the user named.
 pub(crate) const FEW: usize = 12;
@@ -39,7 +39,7 @@ pub(crate) struct Job {
     pub(crate) config: Option<ResolvedConfig>,
     /// The user's question. A baseline has it too, if that is a story.
     pub(crate) own: Option<OwnCheck>,
-    /// The same bounds without the user's change.
+    /// The same bounds without the user's change, or without the KIP or the fix of its column.
     pub(crate) baseline: Option<ResolvedConfig>,
     /// True if an argument has its full name, or that of a bug which it is a column of.
     pub(crate) is_named: bool,
@@ -136,9 +136,14 @@ impl Plan {
 
     /// Adds the searches of a comparison, including those of the columns that decide nothing.
     pub(crate) fn add_comparison(&mut self, comparison: Comparison, registry: &Registry) {
-        let rejected = comparison.rejected.iter().map(|one| &one.config);
-        for config in comparison.alternatives.iter().flatten().chain(rejected) {
+        for config in comparison.alternatives.iter().flatten() {
             self.column(config, Expects::Anything, registry).explained = u64::MAX;
+        }
+        for Rejected { config, taken, .. } in &comparison.rejected {
+            self.column(taken, Expects::Anything, registry).explained = u64::MAX;
+            let job = self.column(config, Expects::Anything, registry);
+            job.explained = u64::MAX;
+            job.baseline = Some(taken.clone());
         }
         let is_kip = comparison.kip.is_some();
         let is_past = comparison.bugs.iter().any(|(bug, _)| bug.past().is_some());
@@ -154,8 +159,12 @@ impl Plan {
                 };
                 let job = self.column(config, expects, registry);
                 job.explained |= if needs_only_rows { rows_of(table) } else { u64::MAX };
-                if *column == Column::Change {
-                    job.baseline = table.column(Column::With).or(Some(table.before())).cloned();
+                match column {
+                    Column::Change => job.baseline = table.column(Column::With).or(Some(table.before())).cloned(),
+                    Column::With if job.baseline.is_none() && job.own.is_none() => {
+                        job.baseline = Some(table.before().clone());
+                    }
+                    _ => {}
                 }
             }
         }

@@ -138,6 +138,9 @@ pub struct Place {
 pub struct Report {
     /// The verdicts, in the order of the configurations.
     pub verdicts: Vec<Verdict>,
+    /// The violations of a baseline that the user's change fixes within these bounds, or for which that is undecided.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub fixed: Vec<Verdict>,
     /// Labels and antecedents that are never reached, or whose coverage differs from the matrix.
     pub dead: Vec<Dead>,
     /// One sentence for each missing, duplicate or obsolete entry of the matrix.

@@ -1,13 +1,16 @@
 //! `fencepost-model hunt`.
 
 use std::io::{IsTerminal, Write};
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
+use fencepost_engine::OTHER_PROGRAM;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
+use fencepost_registry::baseline::{Program, SERVING_FLAG, serve};
 use fencepost_registry::config::key_and_value;
 use fencepost_run::ledger::Conclusion;
 use fencepost_run::{OutputFolder, Outputs};
@@ -15,8 +18,10 @@ use fencepost_run::{OutputFolder, Outputs};
 use crate::error::CliError;
 use crate::hunt::json::HuntVerdict;
 use crate::hunt::{FailOn, Hunt, HuntResult, Label, Options, conclusion, report};
+use crate::output::exporting;
 use crate::output::reports::{Rendered, Reports};
 use crate::output::saving::{Checker, save};
+use crate::render::scenario::quoted;
 use crate::report::{Found, Report};
 use crate::request::hunted::Hunted;
 use crate::request::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
@@ -38,6 +43,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 #[command(after_help = "\
 Examples:
   fencepost-model hunt fencing/4.4 --rule current_epoch=checked-while-behind
+  fencepost-model hunt replication/4.4 --against ../main/target/release/fencepost-model
   fencepost-model hunt questions --more-events --fail-on new
   fencepost-model hunt replication/4.4 --set min.insync.replicas=3
   fencepost-model hunt fencing/fixed --rule KIP-1251=undone --until new
@@ -45,7 +51,7 @@ Examples:
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
 pub(super) struct Arguments {
     /// PROTOCOL/VARIANT[+MUTANT], or question files or folders; a file gives its variant, its rules and its keys with Kafka's names
-    #[arg(value_name = "DESIGN|FILE", required_unless_present = "files")]
+    #[arg(value_name = "DESIGN|FILE", required_unless_present_any = ["files", "as_baseline"])]
     designs: Vec<String>,
     /// Read a design from this question file, or from each one in this folder
     #[arg(long = "config", value_name = "FILE", help_heading = "Question")]
@@ -59,6 +65,12 @@ pub(super) struct Arguments {
     /// Change one of the variant's rules, or a fix, as in KIP-279=undone
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Question")]
     rule: Vec<(String, String)>,
+    /// Review this program as a patch to another fencepost-model, which is then the baseline
+    #[arg(long, value_name = "PROGRAM", help_heading = "Question")]
+    against: Option<PathBuf>,
+    /// Serve as the PROGRAM of --against
+    #[arg(long = SERVING_FLAG, hide = true, exclusive = true)]
+    as_baseline: bool,
     /// Check every property in every state, even after an event that it excludes, such as an unclean election
     #[arg(long, help_heading = "Question")]
     unconditional: bool,
@@ -77,6 +89,9 @@ pub(super) struct Arguments {
     /// Write a question file for each cause into this directory; it fails with the bug, and passes with the fix that it names
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     save: Option<PathBuf>,
+    /// Write a trace for each added harm into this directory; the baseline passes it, and the change fails it
+    #[arg(long, value_name = "DIR", help_heading = "Reports")]
+    export: Option<PathBuf>,
     /// Write the report as JSON to this file
     #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
     report: Option<PathBuf>,
@@ -122,6 +137,8 @@ struct Finished<'a> {
     deadline: Option<Instant>,
     /// The folder of `--save`.
     folder: Option<OutputFolder<'a>>,
+    /// That of `--export`.
+    traces: Option<OutputFolder<'a>>,
     /// The first failed write to standard output. The reports still get the results.
     print_error: Option<CliError>,
 }
@@ -134,10 +151,40 @@ impl Arguments {
         let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
         let files = self.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let reports = Reports::claim(paths, &mut Outputs::reading(files))?;
-        let finished = self.hunt_all(start, registry, &reports);
-        let Finished { mut outcomes, deadline, folder, print_error } =
+        let Some(path) = &self.against else { return self.report(start, registry, &reports) };
+        let fail = |message: String| {
+            let error = CliError::Invalid(message);
+            reports.fail(&error.to_string(), error.exit_code());
+            error
+        };
+        let registry = registry.against(Program::start(path).map_err(fail)?);
+        // The printed commands need this very program, which is seldom the installed one.
+        OTHER_PROGRAM.get_or_init(|| quoted(&std::env::args_os().next().unwrap_or_default().to_string_lossy()));
+        let result = catch_unwind(AssertUnwindSafe(|| self.report(start, &registry, &reports)));
+        if let Some(failure) = registry.baseline().and_then(Program::failure) {
+            return Err(fail(failure.to_owned()));
+        }
+        result.unwrap_or_else(|panic| resume_unwind(panic))
+    }
+
+    /// True if the command line only makes this program the baseline of another.
+    pub(super) fn serves(&self) -> bool {
+        self.as_baseline
+    }
+
+    pub(super) fn serve(registry: &Registry) -> Result<(), CliError> {
+        serve(registry, &exporting::yaml)
+            .map_err(|error| CliError::Invalid(format!("the patched program has gone: {error}")))
+    }
+
+    fn report(&self, start: Instant, registry: &Registry, reports: &Reports) -> Result<Conclusion, CliError> {
+        let finished = self.hunt_all(start, registry, reports);
+        let Finished { mut outcomes, deadline, folder, traces, print_error } =
             finished.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
-        let saved = folder.map_or(Ok(()), |folder| self.save_files(&mut outcomes, folder, deadline, registry));
+        let mut saved = folder.map_or(Ok(()), |folder| self.save_files(&mut outcomes, folder, deadline, registry));
+        if let Some((folder, root)) = traces.zip(self.export.as_deref()) {
+            saved = saved.and(exporting::export(&outcomes, folder, root));
+        }
         reports.publish(&report::result(&outcomes), print_error.or(saved.err()), || Rendered {
             json: Report::of_hunts(&outcomes),
             junit: report::junit(&outcomes),
@@ -173,14 +220,19 @@ impl Arguments {
             self.prepare(task, None, registry)?;
         }
         let folder = self.save.as_deref().map(OutputFolder::open).transpose()?;
+        let traces = self.export.as_deref().map(OutputFolder::open).transpose()?;
         let deadlines = self.deadlines(start, &tasks);
-        let mut finished = Finished { outcomes: Vec::new(), deadline: deadlines.run, folder, print_error: None };
+        let mut finished =
+            Finished { outcomes: Vec::new(), deadline: deadlines.run, folder, traces, print_error: None };
         for (index, task) in tasks.iter().enumerate() {
             // A hunt with an effort ends by itself. Any other takes its share of the time that is left.
             let sharing = if task.effort.is_some() { 1 } else { tasks.len() - index };
             let (hunt, limits) = self.prepare(task, deadlines.searches.map(|end| share(end, sharing)), registry)?;
             warn_of_conflicts(&self.set, &hunt.design);
             let outcome = watch(hunt, task.hunted.label.clone(), limits.clone(), reports);
+            if let Some(failure) = registry.baseline().and_then(Program::failure) {
+                return Err(CliError::Invalid(failure.to_owned()));
+            }
             let gap = if index == 0 { "" } else { "\n" };
             if let Err(error) = print(format!("{gap}{}", report::text(&outcome, self.verbose))) {
                 finished.print_error.get_or_insert(error.into());

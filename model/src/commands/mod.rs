@@ -191,6 +191,7 @@ pub fn run(program: Program, registry: &Registry) -> Result<u8, CliError> {
     // A command that judges something takes its exit code from the ledger.
     let conclusion = match program.command {
         Command::Check(arguments) => arguments.run(registry)?,
+        Command::Hunt(arguments) if arguments.serves() => return hunt::Arguments::serve(registry).map(|()| 0),
         Command::Hunt(arguments) => Some(arguments.run(registry)?),
         Command::Export(arguments) => Some(arguments.run(registry)?),
         Command::Audit(arguments) => arguments.run(registry)?,

@@ -13,7 +13,7 @@ use super::catalogue::{Counterexample, Sides};
 use super::own::{OwnPages, PlainRun};
 use crate::cause::Diagnoser;
 use crate::check::verdict;
-use crate::hunt::baseline::Effect;
+use crate::compare::Effect;
 use crate::hunt::json::{HuntReport, HuntVerdict, ReportedCost};
 use crate::report::{Body, Found, Report};
 

@@ -1,17 +1,19 @@
 //! A hunt in the JSON report. The comments of the fields are the descriptions in the report's schema.
 
 use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::comparison::Difference;
 use fencepost_engine::fair::Stall;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::baseline::Effect;
 use super::coverage::Coverage;
 use super::equal_events::Cost;
+use super::patch::{Runs, Unshared};
 use super::report::{command, cost_command, cost_title, headline, raised_budgets, stall};
-use super::{Entry, HuntResult};
+use super::{Entry, HuntResult, differences};
 use crate::cause::CauseKeys;
 use crate::check::verdict::Answer;
+use crate::compare::Effect;
 
 /// The result of one hunt.
 #[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
@@ -38,6 +40,10 @@ pub(crate) struct HuntReport {
     pub(crate) cost: Option<ReportedCost>,
     /// The harms that only the change has after the same events.
     pub(crate) costs: Vec<ReportedCost>,
+    /// What clients see differently. It never fails the hunt.
+    pub(crate) differences: Vec<ReportedDifference>,
+    /// For the review of a patch, what only one of the two programs has.
+    pub(crate) unshared: Option<Unshared>,
     coverage: Coverage,
     /// Enabled faults that never occurred, and missing work.
     warnings: Vec<String>,
@@ -67,8 +73,10 @@ impl HuntReport {
             baseline: outcome.is_changed.then(|| outcome.variant.clone()),
             verdicts: outcome.entries.iter().map(|entry| HuntVerdict::of(entry, outcome.fails(entry))).collect(),
             fixed: outcome.fixed.iter().map(|entry| HuntVerdict::of(entry, false)).collect(),
-            cost: outcome.costs.iter().find(|cost| cost.is_added()).map(ReportedCost::of),
+            cost: outcome.costs.first().map(ReportedCost::of),
             costs: outcome.costs.iter().map(ReportedCost::of).collect(),
+            differences: outcome.differences.iter().map(|one| ReportedDifference::of(one, &outcome.variant)).collect(),
+            unshared: outcome.unshared.clone(),
             coverage: outcome.coverage.clone(),
             warnings: outcome.coverage.warnings.clone(),
             cut: outcome.cut.is_some(),
@@ -115,6 +123,9 @@ pub(crate) struct HuntVerdict {
     pub(crate) change: Option<Effect>,
     /// The other side of the comparison, within the same bounds.
     pub(crate) other_configuration: Option<String>,
+    /// For the review of a patch, the steps in both programs. No other program can repeat them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) runs: Option<Runs>,
     /// The first step at which the two designs differ.
     parts_at: Option<usize>,
     /// For a fixed violation, each larger bound in which a whole search has not found its cause either.
@@ -165,6 +176,7 @@ impl HuntVerdict {
             command: command(case),
             change: entry.effect(),
             other_configuration: compared.and_then(|one| Some(one.other.as_ref()?.instance.name().to_owned())),
+            runs: entry.runs.clone(),
             parts_at: compared.and_then(|one| Some(one.parting.as_ref()?.0)),
             raised_budgets: raised_budgets(entry).to_vec(),
             reached_earlier: compared.is_some_and(|one| one.is_sooner),
@@ -195,12 +207,15 @@ pub(crate) struct ReportedCost {
     pub(crate) harm: String,
     /// The harm's name in a question file.
     name: String,
-    /// The rule or the mutant without which the same events are harmless.
+    /// The rule, the mutant or the patch without which the same events are harmless.
     cause: String,
     /// The events that lead to it.
     pub(crate) events: Vec<String>,
     /// The design's steps as action indices.
     pub(crate) path: String,
+    /// For the review of a patch, the steps in both programs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) runs: Option<Runs>,
     /// The command that shows them.
     command: String,
     /// False if it fails the hunt.
@@ -210,15 +225,41 @@ pub(crate) struct ReportedCost {
 impl ReportedCost {
     fn of(cost: &Cost) -> Self {
         Self {
-            configuration: cost.configuration.clone(),
-            other_configuration: cost.other_configuration.clone(),
+            configuration: cost.sides.changed.instance.name().to_owned(),
+            other_configuration: cost.sides.baseline.instance.name().to_owned(),
             harm: cost_title(cost),
             name: cost.name().to_owned(),
             cause: cost.cause.clone(),
             events: cost.harmful.events.clone(),
             path: cost.harmful.path.to_string(),
+            runs: cost.runs.clone(),
             command: cost_command(cost),
             as_expected: !cost.fails(),
+        }
+    }
+}
+
+/// Something that a client sees on only one side.
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub(crate) struct ReportedDifference {
+    /// The difference in a sentence.
+    pub(crate) summary: String,
+    /// The events and the outputs that both sides have before it.
+    pub(crate) events: Vec<String>,
+    /// What the changed design then shows, if anything.
+    pub(crate) with_change: Option<String>,
+    /// The same for the baseline.
+    pub(crate) in_baseline: Option<String>,
+}
+
+impl ReportedDifference {
+    fn of(difference: &Difference, baseline: &str) -> Self {
+        Self {
+            summary: differences::title(difference, baseline),
+            events: difference.history.clone(),
+            with_change: difference.with.as_ref().map(|output| output.text.clone()),
+            in_baseline: difference.without.as_ref().map(|output| output.text.clone()),
         }
     }
 }

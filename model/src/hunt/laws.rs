@@ -7,8 +7,8 @@ use fencepost_engine::simulate::Random;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 
-use super::baseline::Effect;
 use super::{Entry, Hunt, HuntResult, Label, Options};
+use crate::compare::Effect;
 use crate::embedded::MODELS;
 
 /// A design with a random fix of a finding, and the same design without it. Another random fix is in both.

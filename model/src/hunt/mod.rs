@@ -17,21 +17,23 @@
 //! | `naming` | the cause that the report gives each entry |
 //! | `review` | the order and the time of the next three |
 //! | `baseline` | what the user's change fixes and adds |
-//! | `credit` | the larger bounds in which a fix must hold |
+//! | `side` | what the comparison asks of a hunt |
 //! | `equal_events` | the harm that only the change has after the same events |
+//! | `patch` | what only the review of a patch needs |
 //! | `untested` | the user's faults and rules that had no effect |
 //! | `permitted` | the loss that a setting permits |
 //! | `stalls` | endless work |
 //! | `coverage` | what was exhausted, only sampled or never enabled |
 //! | `covered` | that coverage in words |
+//! | `differences` | what clients see differently, in words |
 //! | `report` | the result as text, `JUnit` and Markdown |
 //! | `json` | the result as JSON |
 
-pub(crate) mod baseline;
+mod baseline;
 mod boundaries;
 mod coverage;
 mod covered;
-mod credit;
+mod differences;
 mod enlarged;
 mod equal_events;
 pub(crate) mod json;
@@ -39,12 +41,14 @@ mod ladder;
 #[cfg(test)]
 mod laws;
 mod naming;
+pub(crate) mod patch;
 mod permitted;
 mod plan;
 pub(crate) mod report;
 mod review;
 mod schedule;
 mod searches;
+mod side;
 mod stalls;
 mod stored;
 mod triage;
@@ -56,6 +60,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
 use fencepost_engine::assertion::FailedAssertion;
+use fencepost_engine::comparison::Difference;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
@@ -63,8 +68,10 @@ use fencepost_registry::shipped::Shipped;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use self::coverage::{Coverage, Tally};
-use self::equal_events::Cost;
+pub(crate) use self::equal_events::Cost;
+use self::equal_events::EqualEvents;
 use self::ladder::Ladder;
+use self::patch::{Runs, Unshared};
 pub(crate) use self::plan::more_events;
 use self::plan::{Change, Plan};
 use self::stored::Stored;
@@ -74,6 +81,7 @@ use crate::cause::{Diagnoser, Repair};
 use crate::check::causes::is_among;
 use crate::check::counterexample::Counterexample;
 use crate::check::own::Accepted;
+use crate::compare::Sides;
 use crate::route::{baseline_of, design_in_words};
 
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
@@ -157,7 +165,11 @@ pub(crate) struct HuntResult {
     /// The baseline's violations that the change fixes, or for which that is undecided.
     pub(crate) fixed: Vec<Entry>,
     /// The harms of the change that no property describes, the worst first.
-    costs: Vec<Cost>,
+    pub(crate) costs: Vec<Cost>,
+    /// What clients see differently. It never fails the hunt.
+    differences: Vec<Difference>,
+    /// Set for the review of a patch.
+    unshared: Option<Unshared>,
     pub(crate) coverage: Coverage,
     /// If nothing else fails the hunt, a sentence for each of the user's keys that had no effect.
     untested: Vec<String>,
@@ -212,7 +224,8 @@ impl HuntResult {
     /// True if the hunt cannot say that it has found no added harm.
     fn is_undecided(&self) -> bool {
         let has_compared_nothing = self.coverage.equal_events.as_ref().is_some_and(equal_events::Covered::is_empty);
-        !self.has_found_wanted && (has_compared_nothing || self.undecided().next().is_some())
+        let is_open = self.unshared.as_ref().is_some_and(Unshared::leaves_open);
+        !self.has_found_wanted && (has_compared_nothing || is_open || self.undecided().next().is_some())
     }
 
     fn enter(&self, ledger: &mut Ledger) {
@@ -244,6 +257,16 @@ impl HuntResult {
     /// True for a loss that the settings of an unconditional file permit, and that the file does not expect.
     fn refuses(&self, entry: &Entry) -> bool {
         self.refuses_losses && entry.cause().permitted().is_some() && !entry.is_expected
+    }
+}
+
+fn add_runs<'e>(entries: impl Iterator<Item = &'e mut Entry>, costs: &mut [Cost]) {
+    for entry in entries {
+        let other = entry.compared.as_ref().and_then(|compared| compared.other.as_ref());
+        entry.runs = Some(Runs::new(&entry.case.config, &entry.case.path, other));
+    }
+    for cost in costs {
+        cost.runs = Some(Runs::new(&cost.sides.changed, &cost.harmful.path, Some(&cost.sides.baseline)));
     }
 }
 
@@ -300,9 +323,10 @@ impl<'a> Hunt<'a> {
     /// The bounds in `question` are pinned.
     pub(crate) fn new(registry: &'a Registry, question: Question, options: Options) -> Result<Self, QuestionError> {
         let mut hunt = Self::alone(registry, question.clone(), options, None)?;
-        let (baseline, base) = (baseline_of(&question, &hunt.design), question.base);
+        let baseline = Question { is_unpatched: hunt.design.is_patched, ..baseline_of(&question, &hunt.design) };
+        let base = question.base;
         let has_settings = hunt.question.bounds.len() > baseline.bounds.len();
-        if has_settings || baseline.base != base || !hunt.design.changed_rules.is_empty() {
+        if has_settings || baseline.is_unpatched || baseline.base != base || !hunt.design.changed_rules.is_empty() {
             // The other pins can be valid only with a setting.
             let with_settings = Question { bounds: hunt.question.bounds.clone(), ..baseline.clone() };
             hunt.set_baseline(baseline).or_else(|_| hunt.set_baseline(with_settings))?;
@@ -316,7 +340,7 @@ impl<'a> Hunt<'a> {
         let mut baseline = Self::alone(self.diagnoser.registry, question, options, Some(Arc::clone(&self.stored)))?;
         if let Some(end) = self.limits.deadline.filter(|_| effort.is_none()) {
             let mut time = end.saturating_duration_since(now);
-            if baseline.beside(self, &self.given).is_some() {
+            if Sides::new(&baseline, self, &self.given).is_some() {
                 time -= time / REVIEW_SHARE;
             }
             baseline.limits.deadline = Some(now + time);
@@ -468,13 +492,20 @@ impl<'a> Hunt<'a> {
             let work = self.work();
             Coverage::new(&self, &work.ladder, &work.tally)
         };
-        let costs = review.equal_events.map_or_default(|equal_events| {
-            coverage.set_compared(equal_events.covered);
-            equal_events.costs
-        });
+        if let Some(equal_events) = &review.equal_events {
+            coverage.set_compared(equal_events.covered.clone());
+        }
+        let EqualEvents { mut costs, differences, events, .. } = review.equal_events.unwrap_or_default();
+        let unshared =
+            self.baseline.as_ref().and_then(|baseline| Unshared::new(&self.design, &baseline.design, &events));
+        if unshared.is_some() && is_safe {
+            add_runs(entries.iter_mut().chain(&mut fixed), &mut costs);
+        }
         let usual = if self.baseline.is_some() { FailOn::New } else { FailOn::Any };
         let mut outcome = HuntResult {
             costs,
+            differences,
+            unshared,
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             wanted: self.wanted.clone(),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),

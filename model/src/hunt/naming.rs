@@ -4,6 +4,7 @@
 
 use super::{Entry, Hunt};
 use crate::cause::{Diagnoser, repaired};
+use crate::compare::Side;
 
 impl Hunt<'_> {
     pub(super) fn name_causes(&self) {

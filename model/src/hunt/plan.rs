@@ -111,6 +111,9 @@ impl Plan {
     pub(super) fn new(config: &ResolvedConfig, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
         let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
         let mut plan = Self::stored(config.model()).unwrap_or_else(|| Self::of_keys(&config.bounds));
+        if config.is_patched {
+            plan.add_unknown_keys(&config.bounds);
+        }
         for pin in pins.iter().filter(|(key, _)| plan.sized_by.contains(key)) {
             for sizes in [&mut plan.sizes, &mut plan.large] {
                 if sizes.iter().any(|size| size.0.contains(pin)) {
@@ -189,6 +192,21 @@ impl Plan {
         Some(yaml::from_str(Model::named(protocol)?.plan).expect("the built-in plans are valid"))
     }
 
+    /// True if the plan varies the key, or says why it does not.
+    fn knows(&self, name: &String) -> bool {
+        let changes =
+            self.sizes.iter().chain(&self.large).chain([&self.smallest]).chain(self.faults.values().flatten());
+        changes.flat_map(|change| &change.0).any(|(key, _)| key == name)
+            || self.off.contains_key(name)
+            || self.fixed.contains(name)
+    }
+
+    /// Varies the bounds that a patch has added.
+    fn add_unknown_keys(&mut self, keys: &[About]) {
+        let unknown: Vec<_> = keys.iter().filter(|key| !self.knows(&key.name)).cloned().collect();
+        self.faults.extend(Self::of_keys(&unknown).faults);
+    }
+
     /// For a protocol without a file: every number rises, and every choice takes its other values.
     fn of_keys(keys: &[About]) -> Self {
         let mut faults = IndexMap::new();
@@ -242,12 +260,8 @@ mod tests {
             };
             let (sizes, faults) =
                 (|| plan.sizes.iter().chain(&plan.large).chain([&plan.smallest]), || plan.faults.values().flatten());
-            let named: Vec<_> = sizes().chain(faults()).flat_map(|change| &change.0).map(|(key, _)| key).collect();
             for About { name, .. } in build(Change::default()).expect("valid").bounds {
-                assert!(
-                    named.contains(&&name) || plan.off.contains_key(&name) || plan.fixed.contains(&name),
-                    "{protocol}: {name}"
-                );
+                assert!(plan.knows(&name), "{protocol}: {name}");
             }
             for (key, Permit { when, property, with }) in &plan.permits {
                 let ResolvedConfig { instance, bounds, .. } = build(Change::default()).expect("valid");

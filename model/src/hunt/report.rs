@@ -8,14 +8,18 @@ use fencepost_engine::comparison::Avoided;
 use fencepost_engine::fair::Stall;
 use fencepost_engine::program;
 use fencepost_fixtures::program::escape_markdown;
+use fencepost_registry::baseline::Unpatched;
+use fencepost_registry::config::ResolvedConfig;
 use fencepost_run::junit::{self, Status, Suite};
 
-use super::baseline::{Effect, Presence};
 use super::equal_events::Cost;
-use super::{Entry, HuntResult, Label, conclusion};
+use super::patch::Unshared;
+use super::{Entry, HuntResult, Label, conclusion, differences};
 use crate::cause::{Case, Cause, Length, rejected_in};
+use crate::compare::{Effect, Presence};
 use crate::render::check::markdown::{code_block, page, row};
 use crate::render::check::scope::{self, assumptions};
+use crate::render::scenario::quoted;
 use crate::render::steps::counted;
 use crate::render::text::{aligned, covered, hanging, numbered, paragraph};
 use crate::route::inflected;
@@ -56,7 +60,7 @@ pub(crate) fn result(outcomes: &[HuntResult]) -> String {
 /// The number of bugs on which the change has this effect.
 fn count(outcome: &HuntResult, effect: Effect) -> usize {
     let all = outcome.entries.iter().chain(&outcome.fixed);
-    let costs = outcome.costs.iter().filter(|cost| effect == Effect::Added && cost.is_added()).count();
+    let costs = if effect == Effect::Added { outcome.costs.len() } else { 0 };
     let all = all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none());
     // Several causes can belong to one finding, which the change then fixes once.
     let name =
@@ -78,6 +82,9 @@ fn with_noun(count: usize, noun: &str) -> String {
 /// Completes "this fixes 1 bug".
 fn harm(outcome: &HuntResult) -> String {
     match (count(outcome, Effect::Added), outcome.undecided().count()) {
+        (0, 0) if outcome.unshared.as_ref().is_some_and(Unshared::leaves_open) => {
+            ", but not everything could be compared".to_owned()
+        }
         (0, 0) if outcome.is_undecided() => ", but nothing could be compared".to_owned(),
         (0, 0) => ", with no added harm found".to_owned(),
         (0, undecided) => format!(", and may add {undecided}"),
@@ -85,16 +92,38 @@ fn harm(outcome: &HuntResult) -> String {
     }
 }
 
+/// True if a patch has changed no entry, and no graph of the comparison of equal events.
+fn is_same_program(outcome: &HuntResult) -> bool {
+    outcome.unshared.as_ref().is_some_and(|unshared| unshared.sentences().is_empty())
+        && outcome.coverage.equal_events.as_ref().is_some_and(|covered| !covered.is_empty() && covered.with_effect == 0)
+        && outcome.fixed.is_empty()
+        && outcome.costs.is_empty()
+        && outcome.differences.is_empty()
+        && outcome.entries.iter().all(|entry| entry.effect() == Some(Effect::Unchanged))
+}
+
 pub(super) fn headline(outcome: &HuntResult) -> String {
     let (variant, [known, unknown, permitted]) = (&outcome.variant, kinds(outcome));
     let [fixed, added] = [Effect::Fixed, Effect::Added].map(|effect| count(outcome, effect));
     let sentence = match (outcome.is_changed, outcome.has_found_wanted || outcome.cut.is_some()) {
+        (false, true) if known + unknown == 0 && outcome.cut.is_some() => {
+            format!("In {variant}, the hunt ended early, before it found a violation.")
+        }
+        (false, _) if known + unknown == 0 && outcome.conclusion().exit_code() != 0 => {
+            format!("In {variant}, the hunt did not test what you asked for.")
+        }
         (false, _) if known + unknown == 0 => format!("In {variant}, the hunt found no violation."),
         (false, _) => format!("In {variant}, the hunt found {} and {unknown} new.", with_noun(known, "known bug(s)")),
         (true, true) => {
             format!("Against {variant}, this adds {} so far, but the hunt ended early.", with_noun(added, "bug(s)"))
         }
-        (true, false) => format!("Against {variant}, this fixes {}{}.", with_noun(fixed, "bug(s)"), harm(outcome)),
+        (true, false) if is_same_program(outcome) => {
+            format!("Against {variant}, the hunt found no difference that the patch makes.")
+        }
+        (true, false) => {
+            let subject = if outcome.unshared.is_some() { "the patch" } else { "this" };
+            format!("Against {variant}, {subject} fixes {}{}.", with_noun(fixed, "bug(s)"), harm(outcome))
+        }
     };
     if permitted == 0 {
         sentence
@@ -123,6 +152,9 @@ fn totals(outcome: &HuntResult) -> String {
         (_, Some(advice)) => format!(". NOTHING TESTED: {advice}"),
         _ if failing().any(|entry| outcome.refuses(entry)) => {
             ". The file is unconditional, so it refuses a loss that its settings permit.".to_owned()
+        }
+        _ if outcome.unshared.as_ref().is_some_and(Unshared::leaves_open) && !outcome.has_new_harm() => {
+            ". Only one program has some of the bounds, events or properties.".to_owned()
         }
         _ if outcome.is_undecided() && !outcome.has_new_harm() => {
             let limit = if outcome.effort.is_some() { "--effort" } else { "--time-limit" };
@@ -179,12 +211,12 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
         }
     }
     let cost = |cost: &Cost| ["added", cost.name(), "PASS", "FAIL"].map(str::to_owned).to_vec();
-    rows.extend(outcome.costs.iter().filter(|cost| cost.is_added()).map(cost));
+    rows.extend(outcome.costs.iter().map(cost));
     rows.extend(shown.iter().filter_map(|entry| cells(entry, false)));
     let others = format!("{} (--verbose)", with_noun(hidden.len(), "known cause(s)"));
     rows.extend((!hidden.is_empty()).then(|| vec![Effect::Unchanged.to_string(), others]));
     let mut out = if outcome.is_changed && rows.len() > 1 { format!("\n{}", aligned(&rows)) } else { String::new() };
-    for cost in outcome.costs.iter().filter(|cost| cost.is_added()) {
+    for cost in &outcome.costs {
         let word = if cost.fails() { "FAIL  " } else { "KNOWN " };
         let _ = write!(out, "\n{word}{}\n{}", cost_title(cost), cost_details(outcome, cost));
     }
@@ -202,18 +234,20 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
         let word = if entry.effect() == Some(Effect::Fixed) { "PASS  " } else { "SKIP  " };
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
     }
-    for cost in outcome.costs.iter().filter(|cost| !cost.is_added()) {
-        let _ = write!(out, "\n{}\n{}", cost_title(cost), cost_details(outcome, cost));
+    for difference in &outcome.differences {
+        let title = hanging("", &format!("Also differs: {}", differences::title(difference, &outcome.variant)));
+        let _ = write!(out, "\n{title}{}", differences::details(difference, &outcome.variant));
+    }
+    if let Some(unshared) = outcome.unshared.as_ref().filter(|unshared| !unshared.sentences().is_empty()) {
+        let word = if unshared.leaves_open() { "ERROR " } else { "SKIP  " };
+        let sentences: String = unshared.sentences().iter().map(|sentence| paragraph(sentence)).collect();
+        let _ = write!(out, "\n{word}The two programs differ in what can be compared\n{sentences}");
     }
     out
 }
 
 pub(super) fn cost_title(cost: &Cost) -> String {
-    let lead = match (cost.is_accepted, cost.is_added()) {
-        (true, _) => "Accepted by the file",
-        (false, true) => "Added",
-        (false, false) => "Also differs",
-    };
+    let lead = if cost.is_accepted { "Accepted by the file" } else { "Added" };
     format!("{lead}: the design {}, {}", cost.harmful.harm, cost.harmful.avoided)
 }
 
@@ -228,7 +262,16 @@ fn cost_details(outcome: &HuntResult, cost: &Cost) -> String {
 }
 
 pub(super) fn cost_command(cost: &Cost) -> String {
-    format!("{} show {} --path {}", program(), cost.configuration, cost.harmful.path)
+    format!("{} --path {}", show(&cost.sides.changed), cost.harmful.path)
+}
+
+/// The start of a command that shows a path. Only the program that has found it can do that.
+fn show(config: &ResolvedConfig) -> String {
+    let instance = config.instance.as_ref();
+    match Unpatched::of(instance).map(Unpatched::address) {
+        Some((baseline, name)) => format!("{} show {name}", quoted(&baseline)),
+        None => format!("{} show {}", program(), instance.name()),
+    }
 }
 
 /// For a fixed violation, each larger bound in which a whole search has not found its cause either.
@@ -295,7 +338,7 @@ fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
     // The steps of a known bug already say where they differ from those with its fix.
     let is_explained = entry.counterexample.is_some() && entry.diagnosis.known().is_some() && !compared.is_sooner;
     let parting = compared.parting.iter().filter(|_| !is_explained);
-    let mut sentences: Vec<_> = parting.map(|(step, how)| format!("The designs part at step {step}. {how}")).collect();
+    let mut sentences: Vec<_> = parting.map(|(step, how)| format!("The change acts at step {step}. {how}")).collect();
     sentences.extend(match &compared.presence {
         Presence::Elsewhere(_) => Some(format!("{there}, only other settings or bounds have the same cause.")),
         Presence::Avoided { harmful, .. } => {
@@ -330,7 +373,7 @@ pub(super) fn command(case: &Case) -> String {
     let instance = &case.config.instance;
     let path = if case.shortest && !case.is_stall() { String::new() } else { format!(" --path {}", case.path) };
     let property = (!case.is_stall()).then(|| format!(" --violates {}", instance.property_name(case.property_id())));
-    format!("{} show {}{}{path}", program(), instance.name(), property.unwrap_or_default())
+    format!("{}{}{path}", show(&case.config), property.unwrap_or_default())
 }
 
 fn description(entry: &Entry) -> String {
@@ -396,7 +439,7 @@ fn suite(outcome: &HuntResult) -> Suite {
         let status = if outcome.fails(entry) { Status::Failed } else { Status::Skipped };
         cases.push(junit::Case::new(entry.name(), status).because(title(entry), details(outcome, entry)));
     }
-    for cost in outcome.costs.iter().filter(|cost| cost.is_added()) {
+    for cost in &outcome.costs {
         let status = if cost.fails() { Status::Failed } else { Status::Skipped };
         cases.push(junit::Case::new(cost.name(), status).because(cost_title(cost), cost_details(outcome, cost)));
     }
@@ -405,11 +448,17 @@ fn suite(outcome: &HuntResult) -> Suite {
         let output = format!("{}\n{}", title(entry), details(outcome, entry));
         cases.push(junit::Case { output, ..junit::Case::new(entry.name(), status) });
     }
+    for difference in &outcome.differences {
+        let name = format!("Also differs: {}", differences::title(difference, &outcome.variant));
+        let output = differences::details(difference, &outcome.variant);
+        cases.push(junit::Case { output, ..junit::Case::new(name, Status::Passed) });
+    }
     // With exit code 1, an entry shows the failure.
     let status = if outcome.conclusion().exit_code() > 1 { Status::Error } else { Status::Passed };
     let assertion = outcome.failed_assertion.as_ref().map_or_default(ToString::to_string);
     let warnings = outcome.coverage.warnings.iter().map(|warning| ("warning".to_owned(), warning.clone()));
-    let notes = outcome.label.ignored.iter().map(|sentence| ("note".to_owned(), sentence.clone()));
+    let notes = outcome.label.ignored.iter().cloned().chain(outcome.unshared.iter().flat_map(Unshared::sentences));
+    let notes = notes.map(|sentence| ("note".to_owned(), sentence));
     cases.push(junit::Case {
         time: Duration::from_secs_f64(outcome.seconds),
         output: format!("{}\n{}", headline(outcome), coverage(outcome)),

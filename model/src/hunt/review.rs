@@ -77,7 +77,7 @@ mod tests {
     use fencepost_registry::Registry;
     use fencepost_registry::config::Question;
 
-    use crate::hunt::baseline::{Compared, Doubt, Effect, Presence};
+    use crate::compare::{Compared, Doubt, Effect, Presence};
     use crate::hunt::equal_events::Covered;
     use crate::hunt::{Hunt, HuntResult, Label, Options, conclusion, report};
 

@@ -11,13 +11,14 @@
 use std::time::Duration;
 
 use fencepost_engine::effort;
-use fencepost_engine::flags::{PropertyFlags, ones};
-use fencepost_engine::limits::{Silent, StopReason};
+use fencepost_engine::flags::PropertyFlags;
+use fencepost_engine::limits::StopReason;
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Counted;
 use fencepost_engine::simulate::Random;
-use fencepost_engine::survey::{Request, SearchResult, Strategy};
+use fencepost_engine::survey::Strategy;
 use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::{Found, Lean, Query, Until};
 
 use super::ladder::Rung;
 use super::{Entry, Hunt};
@@ -78,14 +79,10 @@ impl Hunt<'_> {
 
     /// Searches for at most `time`, or until one of the `wanted` properties is violated.
     pub(super) fn survey(&self, config: &ResolvedConfig, wanted: u64, time: Duration) -> Searched {
-        let space = config.instance.state_space().expect("a hunt's questions take no walks");
-        let enough = |survey: &SearchResult| survey.counted().failed & wanted != 0;
         let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
-        let request = Request { strategy, enough: &enough, lean: true, ..Request::new(&self.limits, &Silent) };
-        let (survey, time) = effort::measured(|| effort::within(time, || space.survey(&request)));
-        let counted = survey.counted();
-        let paths = ones(counted.failed).filter_map(|index| Some((index, survey.violation(index)?))).collect();
-        let skipped = survey.symbolic.as_ref().and_then(|findings| findings.lean).unwrap_or(0);
+        let query = Query { properties: u64::MAX, until: Until::AnyFails(wanted), strategy, lean: Lean::Always };
+        let (found, time) = effort::measured(|| effort::within(time, || config.instance.find(query, &self.limits)));
+        let Found { counted, paths, skipped } = found.expect("a hunt's questions take no walks");
         Searched { counted, time, skipped, paths }
     }
 

@@ -88,7 +88,12 @@ impl Stored {
             };
         let counterexample = |about: &str, configuration: &str, property: &str, path: &str| {
             let path: Indices = path.parse().expect("a stored path is valid");
-            load(about, configuration, property, &|_| Some(path.clone()))
+            let mut stored = load(about, configuration, property, &|_| Some(path.clone()));
+            // A patch can change what the indices mean.
+            if registry.baseline().is_some() {
+                stored.script = stored.in_baseline(registry, &path).or(stored.script);
+            }
+            stored
         };
         let findings = Bug::modelled_findings().filter(|finding| finding.protocol == protocol);
         let findings = findings.map(|one| counterexample(one.name, one.configuration, one.properties[0], one.path));
@@ -100,6 +105,13 @@ impl Stored {
             ..load(&one.about, &one.configuration, &one.property, &|config| one.path(config))
         });
         findings.chain(others).chain(boundaries).collect()
+    }
+
+    /// The steps that the path has in the baseline program, if they lead to its violation there.
+    fn in_baseline(&self, registry: &Registry, path: &Indices) -> Option<Script> {
+        let instance = registry.configure(&Question { is_unpatched: true, ..self.origin.clone() }).ok()?.instance;
+        let script = instance.stored_script(path).ok()?;
+        instance.follow(&script, self.property).map(|_| script)
     }
 
     /// True if the path still leads to its violation in its own design, within the bounds of `question`.

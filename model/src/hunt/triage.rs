@@ -16,11 +16,12 @@ use fencepost_registry::UnknownName;
 use fencepost_registry::config::ResolvedConfig;
 
 use super::Hunt;
-use super::baseline::{Compared, Effect, Presence};
+use super::patch::Runs;
 use super::plan::Change;
 use crate::cause::{Case, Cause, Diagnosis, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::bugs_of_model;
 use crate::check::counterexample::Counterexample;
+use crate::compare::{Compared, Effect, Presence, Side};
 
 /// The time for the search that proves a counterexample shortest, if that needs the symbolic engine.
 const PROOF_TIME: Duration = Duration::from_secs(3);
@@ -56,6 +57,8 @@ pub(crate) struct Entry {
     pub(crate) properties: Vec<&'static str>,
     /// In a report, the steps of a new violation. A known one has a page.
     pub(crate) counterexample: Option<Counterexample>,
+    /// In the report of a patch, its steps on both sides.
+    pub(super) runs: Option<Runs>,
 }
 
 impl Entry {
@@ -70,6 +73,7 @@ impl Entry {
             is_expected: false,
             properties: Vec::new(),
             counterexample: None,
+            runs: None,
         }
     }
 
@@ -287,12 +291,6 @@ impl Hunt<'_> {
         };
         let fixes = self.repairs.iter().filter(|repair| is_found(repair) && self.keeps_change(repair));
         fixes.filter(|repair| !leave_out(&found, repair)).cloned().collect()
-    }
-
-    /// False if the repair undoes a rule or the mutant of the user's. It can name a cause, but no search applies it.
-    pub(super) fn keeps_change(&self, repair: &Repair) -> bool {
-        let mut rules = self.design.changed_rules.iter();
-        !matches!(repair, Repair::Mutant(_)) && rules.all(|(key, _)| !repair.changes(key) && !repair.implies(key))
     }
 
     /// The properties with a violation that no search repairs, one bit each.

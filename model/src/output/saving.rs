@@ -120,7 +120,8 @@ impl<'a> Checker<'a> {
     /// Returns the file, and why it is no regression test although its cause has a fix.
     fn file_for(&self, entry: &Entry, origin: &str) -> Result<(String, Option<String>), CliError> {
         let (name, fix) = (entry.diagnosis.name_in_file().unwrap_or_else(|| entry.name()), entry.cause().repair());
-        let fix = fix.filter(|fix| fix.harm().is_none());
+        // No flag of `check` undoes a patch.
+        let fix = fix.filter(|fix| *fix != Repair::Patch && fix.harm().is_none());
         let mut plain = Draft::of(entry);
         // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
         plain.expected.verdicts.insert(entry.case.property, ExpectedVerdict::NotViolated);
@@ -212,11 +213,9 @@ impl<'a> Checker<'a> {
         if fix.is_some() && other.name() == entry.name() {
             return Err("other steps have the same cause even with that fix".to_owned());
         }
-        if let Some(repair) = other
-            .cause
-            .repair()
-            .filter(|repair| !draft.fixes.contains(repair) && Some(repair) != fix && repair.harm().is_none())
-        {
+        if let Some(repair) = other.cause.repair().filter(|repair| {
+            !draft.fixes.contains(repair) && Some(repair) != fix && *repair != Repair::Patch && repair.harm().is_none()
+        }) {
             let mut with = draft.clone();
             with.fixes.push(repair);
             if self.has_bug(entry, &with) {

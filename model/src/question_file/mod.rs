@@ -28,8 +28,8 @@ use crate::route::question_named;
 use crate::story::{Story, Timing, Written};
 
 /// The names of the harms that no property describes.
-pub(crate) const COST_NAMES: [&str; 6] =
-    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment", "request-refused"];
+pub(crate) const COST_NAMES: [&str; 5] =
+    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment"];
 
 const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N";
 const VERSION: &str = env!("CARGO_PKG_VERSION");

@@ -7,14 +7,15 @@ use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::Status;
 use fencepost_bugs::history::release_table;
 use fencepost_engine::limits::Limits;
-use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 use fencepost_registry::names::Name;
 use fencepost_registry::release::Release;
+use fencepost_registry::{ModelInstance, Registry};
 
 use crate::bugs::{is_modelled, lines};
 use crate::cause::{Case, Diagnoser, Repair};
 use crate::cause::{fitting_limits, stored_runs};
+use crate::compare::Wanted;
 use crate::embedded::Record;
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
@@ -67,12 +68,7 @@ fn limit_shown(limit: &Bug, steps: &Record, release: KafkaRelease, registry: &Re
         (registry.resolve(&steps.configuration).ok()?, Question::parse(&steps.configuration).ok()?);
     let base = Name { variant: &version, ..stored.parts() }.to_string();
     let question = Question { base, rules: Release::of(protocol, &version)?.fixes(), ..stored };
-    let property = instance.find_property(&steps.property).ok()?;
-    let script = instance.script(&steps.path.parse().ok()?);
-    let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
-    let case = diagnoser
-        .case(question.clone(), property, &script)
-        .or_else(|| diagnoser.searched(question, property, &limits))?;
+    let case = in_release(&diagnoser, instance.as_ref(), [&steps.path, &steps.property], question)?;
     let fits = fitting_limits(&case).any(|other| other == limit);
     (fits && Repair::of(limit).as_ref().is_none_or(|fix| !diagnoser.survives(&case, [fix]))).then_some(case)
 }
@@ -86,14 +82,22 @@ pub(super) fn shown(finding: &Bug, release: KafkaRelease, registry: &Registry) -
     let (instance, diagnoser, version) =
         (registry.find(finding.configuration).ok()?, Diagnoser::quick(registry), release.to_string());
     let base = Name { variant: &version, ..Name::of(finding.configuration) }.to_string();
-    let property = instance.find_property(finding.properties[0]).ok()?;
-    let script = instance.script(&finding.path.parse().expect("a finding has a valid path"));
     // Another bug of the release could hide this one, or cause the same violation.
     let rules = Release::of(finding.protocol, &version)?.fixes();
     let question = Question { base, rules, ..Question::default() };
-    let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
-    let case = diagnoser
-        .case(question.clone(), property, &script)
-        .or_else(|| diagnoser.searched(question, property, &limits))?;
+    let case = in_release(&diagnoser, instance.as_ref(), [finding.path, finding.properties[0]], question)?;
     Repair::of(finding).is_none_or(|fix| !diagnoser.survives(&case, [&fix])).then_some(case)
+}
+
+/// A stored violation of `instance` under a release's question. The caller tests its cause.
+fn in_release(
+    diagnoser: &Diagnoser<'_>,
+    instance: &dyn ModelInstance,
+    [path, property]: [&str; 2],
+    question: Question,
+) -> Option<Case> {
+    let known = diagnoser.case_at(instance, &path.parse().expect("a stored path is valid"), property)?;
+    let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
+    let search = |question: &Question| Ok(diagnoser.searched(question.clone(), known.property, &limits));
+    Wanted { known: &known, is_same: &|_, _| true, may_apply: &|_| false }.find(diagnoser, &[question], &search).ok()?
 }

@@ -6,8 +6,8 @@ use fencepost_registry::config::Question;
 use indexmap::IndexSet;
 
 use crate::cause::{Case, Diagnosis, Length};
-use crate::check::causes::Causes;
 use crate::check::own::{Accepted, Expected, ExpectedVerdict, OwnCheck};
+use crate::compare::Causes;
 use crate::matrix::Matrix;
 use crate::story::Story;
 use crate::terminal::warn;
@@ -40,9 +40,9 @@ pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
         }
         let has_name = |one: &Diagnosis, _: &Case| !one.cause.is_new() || is_asked && one.cause.repair().is_some();
         let search = |question: &Question| check.violation(&diagnoser, question, index, &limits);
-        let Causes { found, cut } = match search(&question) {
+        let Causes { found, cut, .. } = match search(&question) {
             Ok(Some(first)) => Causes::behind(first, &diagnoser, &search, &has_name),
-            other => Causes { found: Vec::new(), cut: other.err() },
+            other => Causes::none(other.err()),
         };
         let is_named = !found.is_empty() && found.iter().all(|(one, violation)| has_name(one, violation));
         let names: Option<IndexSet<_>> = found.iter().map(|(one, _)| one.name_in_file()).collect();

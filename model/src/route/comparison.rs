@@ -58,6 +58,8 @@ pub(crate) struct Comparison {
 pub(crate) struct Rejected {
     pub(crate) name: &'static str,
     pub(crate) config: ResolvedConfig,
+    /// The design that was taken instead, within the same bounds.
+    pub(crate) taken: ResolvedConfig,
     pub(crate) proposal: &'static Proposal,
     pub(crate) changes: Option<Question>,
 }
@@ -130,7 +132,8 @@ impl Comparison {
         for name in kip.rejected.iter().filter(|_| with_alternatives) {
             let proposal = &designs().proposals[name];
             let (question, changes) = asked.changed(&proposal.configuration)?;
-            all.rejected.push(Rejected { name, config: registry.configure(&question)?, proposal, changes });
+            let taken = registry.configure(&proposal.taken(&question))?;
+            all.rejected.push(Rejected { name, config: registry.configure(&question)?, taken, proposal, changes });
         }
         // The other designs have bounds of their own, so they do not answer a question about the user's.
         if !with_alternatives || all.tables.iter().any(|table| table.changes.is_some()) {

@@ -1,5 +1,9 @@
 //! The designs that the KIPs and their discussions proposed, under our names and under those of the sources.
 
+use std::collections::BTreeMap;
+
+use fencepost_registry::config::Question;
+use fencepost_registry::names::Name;
 use serde::Deserialize;
 
 use super::{BugRun, designs};
@@ -9,8 +13,12 @@ use super::{BugRun, designs};
 pub(crate) struct Proposal {
     /// Bounds that show its flaw, or that exercise it if we know of none.
     pub(crate) configuration: String,
-    /// The id of the property in question.
+    /// The id of the property whose violation `show` opens.
     pub(crate) property: Option<String>,
+    /// The rules with which the design that was taken replaces it, on the release that it was proposed for. A design that is
+    /// a mutant needs none.
+    #[serde(default)]
+    taken: BTreeMap<String, String>,
     /// What the KIP or its discussion calls it, where that is not our name in another spelling.
     #[serde(default)]
     names: Vec<String>,
@@ -36,6 +44,13 @@ impl Proposal {
     pub(crate) fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
         let all = designs().proposals.iter();
         all.flat_map(|(ours, one)| [ours].into_iter().chain(&one.names).map(|name| (name.as_str(), ours.as_str())))
+    }
+
+    /// The design that was taken instead, within the bounds of this one's `question`.
+    pub(crate) fn taken(&self, question: &Question) -> Question {
+        let mut taken = Question { base: Name { mutant: None, ..question.parts() }.to_string(), ..question.clone() };
+        taken.rules.extend(self.taken.clone());
+        taken
     }
 
     /// The run that shows its flaw.

@@ -220,10 +220,16 @@ fn assert_rejected_designs_open(kip: &str, least: usize) {
     assert!(rows.len() >= least, "{text}");
     for row in rows {
         let (result, flaw) = row.split_once("Our analysis: ").expect("a flaw");
+        // The lists of the comparison end before the source's own reason.
+        let reason = ["The review of", "The thread of", "KIP-"].iter().filter_map(|lead| result.find(lead)).min();
+        let reason = reason.map(|start| result[start..].trim_end());
         let result: Vec<_> = result.split_whitespace().collect();
         let shown =
             words(&expect(&folder, &format!("show {}", result[0]), 0, &[&format!("fails in {} steps", result[3])]));
-        assert!(shown.contains(flaw) && shown.contains(&result[5..].join(" ")), "{row}: {shown}");
+        assert!(
+            shown.contains(flaw) && result[4] == "steps" && reason.is_none_or(|reason| shown.contains(reason)),
+            "{row}: {shown}"
+        );
     }
 }
 

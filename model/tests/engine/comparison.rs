@@ -12,7 +12,7 @@ const HUNT: &str = "--effort 1 --threads 1 --fail-on new --report r.json --junit
 fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {
     let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0, this fixes 2 bugs and adds");
     let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {HUNT}");
-    let text = expect(&folder, &hunt, 1, &["PASS  Fixed: Known finding late-subscription", "The designs part at step"]);
+    let text = expect(&folder, &hunt, 1, &["PASS  Fixed: Known finding late-subscription", "The change acts at step"]);
     assert!(text.starts_with(sentence), "{text}");
     assert!(["j", "m"].iter().all(|file| read(&folder, file).contains(sentence)));
     let report = folder.report();

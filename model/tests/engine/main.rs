@@ -38,6 +38,7 @@ mod named;
 mod names;
 mod namesake;
 mod obstacles;
+mod patches;
 mod path;
 mod program;
 mod questions;

@@ -4,7 +4,7 @@ use fencepost_bugs::Bug;
 use fencepost_engine::comparison::Harmful;
 
 use crate::rules::{patch_rule, rules_of};
-use crate::{compared, graph, harms};
+use crate::{compared, comparison, graph};
 
 fn entries() -> Vec<[String; 4]> {
     let text = std::fs::read_to_string("tests/fixes/harmful.txt").expect("the list exists");
@@ -40,7 +40,7 @@ fn each_listed_change_does_its_harm() {
         let result = match change.strip_prefix('+') {
             Some(mutant) => {
                 let (design, bounds) = name.rsplit_once('/').expect("a configuration");
-                harms(&graph(&name), &graph(&format!("{design}+{mutant}/{bounds}")))
+                comparison(&name, &graph(&name), &graph(&format!("{design}+{mutant}/{bounds}"))).harms
             }
             None => compared(&name, &format!(":rule.{change}")),
         };

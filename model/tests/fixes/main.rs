@@ -10,7 +10,7 @@ mod rules;
 
 use std::sync::LazyLock;
 
-use fencepost_engine::comparison::{Graph, Harmful, Scope, compare};
+use fencepost_engine::comparison::{Comparison, Graph, Harmful, Scope, compare};
 use fencepost_engine::limits::Limits;
 use fencepost_registry::Registry;
 
@@ -28,13 +28,16 @@ fn graph(name: &str) -> Graph {
     instance.graph(&Scope::whole(&limits)).unwrap_or_else(|_| panic!("{name} is too large"))
 }
 
-fn harms(baseline: &Graph, changed: &Graph) -> Vec<Harmful> {
-    compare(baseline, changed, &Limits::default()).harms
+/// `name` is the configuration of one of the graphs.
+fn comparison(name: &str, baseline: &Graph, changed: &Graph) -> Comparison {
+    let instance = REGISTRY.resolve(name).expect("a configuration");
+    let properties: Vec<_> = instance.properties().iter().map(|one| instance.property_name(one.id)).collect();
+    compare(baseline, changed, &properties, &Limits::default())
 }
 
 /// Compares a configuration with the same one under these changes, such as `:rule.elr_drains=true`.
 fn compared(name: &str, changes: &str) -> Vec<Harmful> {
-    harms(&graph(name), &graph(&format!("{name}{changes}")))
+    comparison(name, &graph(name), &graph(&format!("{name}{changes}"))).harms
 }
 
 /// No fix may show a cost that is not listed. A fix must have an effect within the bounds that are listed for it, and the
@@ -55,8 +58,10 @@ fn check(model: &str, size: Size) {
             let patched = graph(&format!("{name}{}", fix.changes()));
             if patched != release {
                 *effects += 1;
-                let harms =
-                    harms(&release, &patched).into_iter().filter(|harm| !harmful::is_recorded(model, &fix.rule, harm));
+                let harms = comparison(&name, &release, &patched)
+                    .harms
+                    .into_iter()
+                    .filter(|harm| !harmful::is_recorded(model, &fix.rule, harm));
                 failures.extend(harms.map(|harm| format!("{name}{} {harm}", fix.changes())));
             }
         }

@@ -12,7 +12,7 @@ use crate::properties::{self, commit_in, group};
 use crate::{Classic, Node, State, input_of, monitor};
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::{Compared, Role};
+use fencepost_engine::outcome::{Compared, Output, Role};
 use fencepost_engine::parts::partitions::Partitions;
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::reads::{Hints, Reads, Scope};
@@ -134,9 +134,10 @@ impl Compared<Self> for Classic {
         if matches!(timer, Timer::Consumer(Choice::Assign(_))) { Role::Optional } else { Role::Event }
     }
 
-    fn refuses(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
+    fn output(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {
         let errors = [Label::UnknownMember, Label::UnknownInstance, Label::FencedInstance, Label::OldGeneration];
-        self.labels(before, action, after).into_iter().any(|label| errors.map(|error| error as u16).contains(&label))
+        let labels = self.labels(before, action, after);
+        errors.iter().any(|error| labels.contains(&(*error as u16))).then(Output::rejection)
     }
 }
 

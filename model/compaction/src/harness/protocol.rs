@@ -13,7 +13,7 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
-use fencepost_engine::outcome::{Compared, Impact, Role, violates};
+use fencepost_engine::outcome::{Compared, Impact, Output, Role, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::shortcuts::Shortcuts;
@@ -161,6 +161,10 @@ impl Compared<Self> for Compaction {
 
     fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
         Impact::losing(violates(world, state, "S1"))
+    }
+
+    fn output(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {
+        super::outputs::of_step(before, action, after)
     }
 }
 

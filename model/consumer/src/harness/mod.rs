@@ -11,6 +11,7 @@ mod corruptions;
 pub mod display;
 pub(crate) mod events;
 mod goals;
+mod outputs;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;

@@ -10,7 +10,7 @@ use crate::{Consumer, client, cluster, next, properties, words};
 use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::{Compared, Impact, Role};
+use fencepost_engine::outcome::{Compared, Impact, Output, Role};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::verbs::Verbs;
@@ -152,8 +152,8 @@ impl Compared<Self> for Consumer {
         Impact::losing(properties::has_skipped_record(state))
     }
 
-    fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        before.actors.client.thrown.is_none() && after.actors.client.thrown.is_some()
+    fn output(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {
+        super::outputs::of_step(self, before, action, after)
     }
 }
 

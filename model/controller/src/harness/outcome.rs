@@ -30,8 +30,8 @@ impl Cluster<'_> {
         let mut leaders = self.brokers.all.iter().filter_map(|broker| broker.leader);
         let is_assigned = partition.is_none_or(|partition| !partition.is_reassigning()) && !self.has_wrong_replicas();
         Impact {
-            lost: (acknowledged - kept).0,
-            acknowledged: acknowledged.0,
+            lost: (acknowledged - kept).0.into(),
+            acknowledged: acknowledged.0.into(),
             services: 0,
             is_undefined: self.quorum.told.exception,
         }

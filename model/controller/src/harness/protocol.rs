@@ -17,7 +17,7 @@ use crate::{BROKERS, Controller, Input, Node, Part, QUORUM, State};
 use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
-use fencepost_engine::outcome::{Compared, Impact, Role};
+use fencepost_engine::outcome::{Compared, Impact, Output, Role};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
 use fencepost_engine::scene::{Harm, Scene};
@@ -158,9 +158,9 @@ impl Compared<Self> for Controller {
     }
 
     /// A broker retries its own requests, so only the errors of events count.
-    fn refuses(&self, _: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        matches!(action, Action::Timeout(QUORUM, step) if step.role() == Role::Event)
-            && after.network.iter().any(|sent| sent.msg.error.is_some())
+    fn output(&self, _: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {
+        let is_event = matches!(action, Action::Timeout(QUORUM, step) if step.role() == Role::Event);
+        (is_event && after.network.iter().any(|sent| sent.msg.error.is_some())).then(Output::rejection)
     }
 }
 

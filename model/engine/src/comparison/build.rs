@@ -94,7 +94,7 @@ impl Builder {
 
     /// Records a step from the entered state. Returns true if its successor is new, and so has the next number.
     #[inline]
-    pub(crate) fn add(&mut self, kind: Kind, action: usize, refuses: bool, fingerprint: u64) -> bool {
+    pub(crate) fn add(&mut self, kind: Kind, action: usize, output: u16, fingerprint: u64) -> bool {
         let advances = self.script.is_some() && kind.role == Role::Event;
         let position = self.positions[self.entered] + u16::from(advances);
         let next = narrow(self.positions.len());
@@ -107,7 +107,7 @@ impl Builder {
             }
         };
         let action = u16::try_from(action).expect("a state has fewer than 2^16 actions");
-        self.edges.push(Edge { to, kind, action, refuses });
+        self.edges.push(Edge { to, kind, action, output });
         self.nodes[self.entered].edges.end += 1;
         to == next
     }

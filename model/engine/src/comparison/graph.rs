@@ -2,29 +2,35 @@
 
 use std::ops::Range;
 
+use serde::{Deserialize, Serialize};
+
 use super::Timing;
-use crate::outcome::{Impact, Role};
+use crate::flags::ones;
+use crate::outcome::{Impact, Output, Role};
+
+/// The output of a step that has none.
+pub(super) const SILENT: u16 = u16::MAX;
 
 /// What a comparison needs to know about an action.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Kind {
     pub(super) role: Role,
     /// If the role is [`Role::Event`], its index in [`Graph::events`].
     pub(super) event: u16,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Edge {
     pub(super) to: u32,
     pub(super) kind: Kind,
     /// Its index among all actions of the state, as a path has it.
     pub(super) action: u16,
-    /// True if the step rejects a request of a client or an operator.
-    pub(super) refuses: bool,
+    /// The index in [`Graph::outputs`] of what a client sees in the step, or [`SILENT`].
+    pub(super) output: u16,
 }
 
 /// What is wrong in a state.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Facts {
     pub(super) outcome: Impact,
     /// The properties that the state violates, one bit each.
@@ -33,7 +39,7 @@ pub(crate) struct Facts {
     pub(super) claimed: u64,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Node {
     pub(super) facts: Facts,
     /// Its part of [`Graph::edges`].
@@ -44,21 +50,23 @@ pub(super) struct Node {
     pub(super) is_at_rest: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Event {
-    /// Identifies the event in both graphs.
-    pub(super) key: String,
-    pub(super) text: String,
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Event {
+    /// The model's words for it. They identify the event in both graphs, even if another program has built one of them.
+    pub text: String,
+    /// Equal for the events that differ only in their actor and their arguments. It means nothing to another program.
+    pub kind: u64,
 }
 
 /// The states of a configuration within a [`Scope`](super::Scope). The first is the initial one.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Graph {
     pub(super) nodes: Vec<Node>,
     pub(super) edges: Vec<Edge>,
     pub(super) events: Vec<Event>,
-    /// The names of the bits of [`Facts::violated`].
-    pub(super) properties: Vec<&'static str>,
+    pub(super) outputs: Vec<Output>,
+    /// The properties that its program has, one bit each.
+    pub(super) judged: u64,
     pub(super) timing: Timing,
     /// True if it has every state of the configuration.
     pub(super) is_whole: bool,
@@ -69,6 +77,45 @@ impl Graph {
     #[must_use]
     pub fn states(&self) -> usize {
         self.nodes.len()
+    }
+
+    /// The events of its steps.
+    #[must_use]
+    pub fn events(&self) -> Vec<Event> {
+        let mut occurs = vec![false; self.events.len()];
+        for edge in self.edges.iter().filter(|edge| edge.kind.role == Role::Event) {
+            occurs[usize::from(edge.kind.event)] = true;
+        }
+        self.events.iter().zip(occurs).filter(|(_, occurs)| *occurs).map(|(event, _)| event.clone()).collect()
+    }
+
+    /// Gives the property with the index `i` the index `places[i]`, or drops it.
+    pub fn renumber_properties(&mut self, places: &[Option<usize>]) {
+        let renumbered = |bits: u64| ones(bits).filter_map(|index| *places.get(index)?).map(|place| 1 << place).sum();
+        self.judged = renumbered(self.judged);
+        for Facts { violated, claimed, .. } in self.nodes.iter_mut().map(|node| &mut node.facts) {
+            *violated = renumbered(*violated);
+            *claimed = renumbered(*claimed);
+        }
+    }
+
+    /// Drops the properties that the program of `other` lacks.
+    pub fn keep_properties_of(&mut self, other: &Self) {
+        if self.judged != other.judged {
+            let places: Vec<_> =
+                (0..u64::BITS as usize).map(|index| (other.judged >> index & 1 == 1).then_some(index)).collect();
+            self.renumber_properties(&places);
+        }
+    }
+
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        postcard::to_vec(self).expect("a graph is plain data")
+    }
+
+    #[must_use]
+    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        postcard::from_bytes(bytes).ok()
     }
 
     #[inline]

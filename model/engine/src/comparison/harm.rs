@@ -16,9 +16,6 @@ pub enum Harm {
     Lacks(Service),
     #[error("violates {0}")]
     Violates(&'static str),
-    /// Many fixes are meant to reject a request, so this alone is no failure.
-    #[error("refuses a request")]
-    Refuses,
 }
 
 impl Harm {
@@ -29,7 +26,6 @@ impl Harm {
             Self::Loses => 0,
             Self::Lacks(_) => 1,
             Self::Violates(_) => 2,
-            Self::Refuses => 3,
         }
     }
 }
@@ -37,7 +33,7 @@ impl Harm {
 /// What can have gone wrong in the baseline so far.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub(super) struct Failures {
-    lost: u8,
+    lost: u16,
     pub(super) violated: u64,
     /// True if it has violated a property within that property's conditions.
     has_bug: bool,
@@ -57,11 +53,10 @@ impl Failures {
 #[derive(Clone, Copy)]
 pub(super) enum Sign {
     /// One of these records is lost.
-    Lost(u8),
+    Lost(u16),
     Lacking(Service),
     /// The property with this index is violated within its conditions.
     Violated(usize),
-    Refusal,
 }
 
 impl Sign {
@@ -70,17 +65,14 @@ impl Sign {
             Self::Lost(_) => Harm::Loses,
             Self::Lacking(service) => Harm::Lacks(service),
             Self::Violated(property) => Harm::Violates(properties[property]),
-            Self::Refusal => Harm::Refuses,
         }
     }
 
-    /// `refuses` is true if the step to the state has rejected a request.
-    pub(super) fn is_in(self, node: &Node, refuses: bool) -> bool {
+    pub(super) fn is_in(self, node: &Node) -> bool {
         match self {
             Self::Lost(records) => node.facts.outcome.lost & records != 0,
             Self::Lacking(service) => node.is_at_rest && !has(node.prospects, service),
             Self::Violated(property) => node.facts.claimed >> property & 1 == 1,
-            Self::Refusal => refuses,
         }
     }
 }
@@ -107,7 +99,7 @@ pub(super) fn signs(baseline: &Phase, changed: &Phase, failures: Failures) -> Ve
     if lost != 0 {
         signs.push(Sign::Lost(lost));
     }
-    // Where the baseline has a bug, a fix may have to wait or to refuse, and the properties no longer describe the baseline.
+    // Where the baseline has a bug, a fix may have to wait, and the properties no longer describe the baseline.
     if failures.has_bug {
         return signs;
     }
@@ -116,9 +108,6 @@ pub(super) fn signs(baseline: &Phase, changed: &Phase, failures: Failures) -> Ve
     if !avoids_a_violation {
         let lacking = baseline.certain & !changed.certain;
         signs.extend(Service::VARIANTS.iter().copied().filter(|service| has(lacking, *service)).map(Sign::Lacking));
-        if changed.refuses && !baseline.refuses {
-            signs.push(Sign::Refusal);
-        }
     }
     // A system that runs again also meets the baseline's other bugs.
     if gained(baseline, changed) != 0 {

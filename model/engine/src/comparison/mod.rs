@@ -12,10 +12,12 @@
 //! | `side` | the states of one side after a sequence of events |
 //! | `harm` | what makes one side worse than the other there |
 //! | `witness` | the steps that show a harm |
+//! | `outputs` | what clients see on only one side |
 
 mod build;
 mod graph;
 mod harm;
+mod outputs;
 mod rest;
 mod side;
 mod walk;
@@ -29,11 +31,12 @@ use indexmap::IndexMap;
 
 pub use self::build::Scope;
 pub(crate) use self::build::{Builder, Walker};
-pub use self::graph::Graph;
 pub(crate) use self::graph::Kind;
 use self::graph::{Edge, Node};
+pub use self::graph::{Event, Graph};
 pub use self::harm::Harm;
 use self::harm::{Failures, Sign};
+pub use self::outputs::{Difference, differences};
 #[cfg(test)]
 pub(crate) use self::rest::at_rest;
 use self::side::Side;
@@ -45,7 +48,7 @@ use super::outcome::Role;
 use super::path::Indices;
 
 /// When an event can occur. A race in the baseline can hide a harm that needs none, so a change must pass with both.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::Display, serde::Serialize, serde::Deserialize)]
 pub enum Timing {
     /// Only while the system is at rest.
     #[strum(serialize = "without a race")]
@@ -91,20 +94,21 @@ pub struct Comparison {
     pub cut: Option<StopReason>,
 }
 
-/// Compares the graphs of two configurations that differ only in their rules or their mutant, within one [`Scope`].
+/// Compares the graphs of two configurations that differ only in their rules, their mutant or their program, within one
+/// [`Scope`]. `properties` has the name of each property.
 ///
 /// # Panics
 /// If the graphs have different properties or scopes.
 #[must_use]
-pub fn compare(baseline: &Graph, changed: &Graph, limits: &Limits) -> Comparison {
-    assert_eq!(baseline.properties, changed.properties, "both sides have the same model and bounds");
+pub fn compare(baseline: &Graph, changed: &Graph, properties: &[&'static str], limits: &Limits) -> Comparison {
+    assert_eq!(baseline.judged, changed.judged, "both sides have the same properties");
     assert_eq!((baseline.timing, baseline.is_whole), (changed.timing, changed.is_whole), "both sides have one scope");
     let mut comparison = Comparison::default();
     if changed.is_whole {
-        comparison.add_broken_properties(baseline, changed);
+        comparison.add_broken_properties(baseline, changed, properties);
     }
     for timing in [Timing::AtRest, Timing::Any].into_iter().filter(|timing| *timing <= changed.timing) {
-        comparison.search(baseline, changed, timing, limits);
+        comparison.search(baseline, changed, properties, timing, limits);
     }
     comparison.harms.sort_by_key(|one| one.harm.rank());
     comparison
@@ -122,18 +126,25 @@ struct Pair {
 
 impl Comparison {
     /// Adds the properties that fail only with the change, whatever the events are.
-    fn add_broken_properties(&mut self, baseline: &Graph, changed: &Graph) {
+    fn add_broken_properties(&mut self, baseline: &Graph, changed: &Graph, properties: &[&'static str]) {
         let known = baseline.claimed_anywhere();
         for property in ones(changed.claimed_anywhere() & !known) {
-            let is_goal = |node: &Node, _| node.facts.claimed >> property & 1 == 1;
+            let is_goal = |node: &Node| node.facts.claimed >> property & 1 == 1;
             let steps = witness::shortest(changed, Timing::Any, None, &is_goal);
-            self.harms.push(harmful(changed, Harm::Violates(changed.properties[property]), &steps, known));
+            self.harms.push(harmful(changed, Harm::Violates(properties[property]), &steps, known));
         }
     }
 
-    fn search(&mut self, baseline: &Graph, changed: &Graph, timing: Timing, limits: &Limits) {
-        let place_in_baseline = |key: &str| (0_u16..).zip(&baseline.events).find(|(_, other)| other.key == key);
-        let partners: Vec<_> = changed.events.iter().map(|event| Some(place_in_baseline(&event.key)?.0)).collect();
+    fn search(
+        &mut self,
+        baseline: &Graph,
+        changed: &Graph,
+        properties: &[&'static str],
+        timing: Timing,
+        limits: &Limits,
+    ) {
+        let place_in_baseline = |text: &str| (0_u16..).zip(&baseline.events).find(|(_, other)| other.text == text);
+        let partners: Vec<_> = changed.events.iter().map(|event| Some(place_in_baseline(&event.text)?.0)).collect();
         let mut is_unmatched = vec![false; partners.len()];
         let mut without = Side::new(baseline, timing);
         let mut with = Side::new(changed, timing);
@@ -145,12 +156,12 @@ impl Comparison {
             let new = &with.phases[pair.changed];
             let failures = pair.earlier.with(old);
             for sign in harm::signs(old, new, failures) {
-                let harm = sign.harm(&changed.properties);
+                let harm = sign.harm(properties);
                 if self.harms.iter().all(|known| known.harm != harm) {
                     let path = std::iter::successors(arrival, |(before, _)| pairs[*before]);
                     let mut events: Vec<_> = path.map(|(_, event)| event).collect();
                     events.reverse();
-                    self.harms.push(after_events(changed, timing, &events, sign, failures));
+                    self.harms.push(after_events(changed, timing, &events, sign, harm, failures));
                 }
             }
             // Once the change has ended an outage that can last in the baseline, a later fault would hit only one running
@@ -183,9 +194,16 @@ impl Comparison {
     }
 }
 
-fn after_events(changed: &Graph, timing: Timing, events: &[u16], sign: Sign, failures: Failures) -> Harmful {
-    let steps = witness::shortest(changed, timing, Some(events), &|node, refuses| sign.is_in(node, refuses));
-    let harmful = harmful(changed, sign.harm(&changed.properties), &steps, failures.violated);
+fn after_events(
+    changed: &Graph,
+    timing: Timing,
+    events: &[u16],
+    sign: Sign,
+    harm: Harm,
+    failures: Failures,
+) -> Harmful {
+    let steps = witness::shortest(changed, timing, Some(events), &|node| sign.is_in(node));
+    let harmful = harmful(changed, harm, &steps, failures.violated);
     Harmful { avoided: Avoided::AfterTheEvents(timing), ..harmful }
 }
 

@@ -84,14 +84,14 @@ fn complete(nodes: &mut [Node], edges: &[Edge], members: &[usize], is_member: &i
 /// Given each state's successors, returns for each state if everything that it reaches leads back to it.
 #[cfg(test)]
 pub(crate) fn at_rest(later: &[Vec<usize>]) -> Vec<bool> {
-    use super::graph::{Kind, narrow};
+    use super::graph::{Kind, SILENT, narrow};
 
     let mut nodes = Vec::new();
     let mut edges = Vec::new();
     for successors in later {
         let start = narrow(edges.len());
         let kind = Kind { role: Role::Due, event: 0 };
-        edges.extend(successors.iter().map(|to| Edge { to: narrow(*to), kind, action: 0, refuses: false }));
+        edges.extend(successors.iter().map(|to| Edge { to: narrow(*to), kind, action: 0, output: SILENT }));
         nodes.push(Node { edges: start..narrow(edges.len()), ..Node::default() });
     }
     settle(&mut nodes, &edges, 0);

@@ -18,9 +18,9 @@ pub(super) struct Phase {
     /// The states in which the next event can occur, sorted.
     states: Vec<u32>,
     /// The records that some state has lost.
-    pub(super) lost: u8,
+    pub(super) lost: u16,
     /// The records that some state has acknowledged.
-    pub(super) acknowledged: u8,
+    pub(super) acknowledged: u16,
     /// The services that some state provides.
     pub(super) possible: u8,
     /// The services that some state at rest provides.
@@ -31,7 +31,6 @@ pub(super) struct Phase {
     pub(super) violated: u64,
     /// The properties that some state violates within their conditions.
     pub(super) claimed: u64,
-    pub(super) refuses: bool,
     pub(super) is_undefined: bool,
 }
 
@@ -42,14 +41,6 @@ pub(super) struct Successors {
     pub(super) phases: BTreeMap<u16, usize>,
     /// The events of the states that were left out.
     pub(super) left_out: Vec<u16>,
-}
-
-/// A state from which the system takes its own steps.
-#[derive(Clone, Copy)]
-struct Start {
-    state: u32,
-    /// True if the step to it has rejected a request.
-    refuses: bool,
 }
 
 pub(super) struct Side<'a> {
@@ -68,7 +59,7 @@ impl<'a> Side<'a> {
         let visits = vec![0; graph.states()];
         let mut side =
             Self { graph, timing, phases: IndexSet::default(), successors: HashMap::default(), visits, calls: 0 };
-        side.phase_from(vec![Start { state: 0, refuses: false }]);
+        side.phase_from(vec![0]);
         side
     }
 
@@ -84,7 +75,7 @@ impl<'a> Side<'a> {
             let is_left_out = self.graph.node(*state).facts.outcome.services & services != 0;
             for edge in self.graph.edges_of(*state).iter().filter(|edge| edge.kind.role == Role::Event) {
                 if !is_left_out {
-                    starts[usize::from(edge.kind.event)].push(Start { state: edge.to, refuses: edge.refuses });
+                    starts[usize::from(edge.kind.event)].push(edge.to);
                 } else if !successors.left_out.contains(&edge.kind.event) {
                     successors.left_out.push(edge.kind.event);
                 }
@@ -99,12 +90,11 @@ impl<'a> Side<'a> {
     }
 
     /// Follows the system's own steps from these states.
-    fn phase_from(&mut self, mut pending: Vec<Start>) -> usize {
+    fn phase_from(&mut self, mut pending: Vec<u32>) -> usize {
         let mut phase = Phase { certain: u8::MAX, ..Phase::default() };
         let mut visited = 0;
         self.calls += 1;
-        while let Some(Start { state, refuses }) = pending.pop() {
-            phase.refuses |= refuses;
+        while let Some(state) = pending.pop() {
             if std::mem::replace(&mut self.visits[state as usize], self.calls) == self.calls {
                 continue;
             }
@@ -127,7 +117,7 @@ impl<'a> Side<'a> {
             }
             for edge in self.graph.edges_of(state) {
                 if edge.kind.role == Role::Due || edge.kind.role == Role::Optional && is_ready {
-                    pending.push(Start { state: edge.to, refuses: edge.refuses });
+                    pending.push(edge.to);
                 }
             }
         }

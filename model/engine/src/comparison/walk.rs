@@ -1,20 +1,24 @@
 //! What every [`Walker`] needs from a model, and the walker that keeps whole states.
 
 use std::collections::VecDeque;
+use std::hash::BuildHasher;
+use std::mem::discriminant;
 
+use foldhash::HashMap;
 use foldhash::fast::RandomState;
+use foldhash::quality::FixedState;
 use indexmap::IndexSet;
 use stateright::Model;
 
 use super::Timing;
 use super::build::{Builder, Scope, Walker};
-use super::graph::{Event, Facts, Graph, Kind};
+use super::graph::{Event, Facts, Graph, Kind, SILENT};
 use crate::condition::Condition;
 use crate::flags::PropertyFlags;
 use crate::hasher::Collector;
 use crate::limits::StopReason;
-use crate::outcome::{Compared, Role};
-use crate::protocol::{Claim, Protocol};
+use crate::outcome::{Compared, Output, Role};
+use crate::protocol::Protocol;
 use crate::world::{Action, ActionOf, World, WorldState};
 
 /// A graph has the violations of every property, and no preconditions.
@@ -28,7 +32,10 @@ pub(crate) struct Reader<P: Protocol> {
     claiming: World<P>,
     /// Each condition of the configuration, with the bits of its properties.
     conditions: Vec<(&'static Condition<P>, u64)>,
-    events: IndexSet<ActionOf<P>, RandomState>,
+    events: Vec<Event>,
+    /// The index in `events` of each action that is one.
+    places: HashMap<ActionOf<P>, u16>,
+    outputs: IndexSet<Output, RandomState>,
 }
 
 impl<P: Protocol> Reader<P> {
@@ -41,7 +48,9 @@ impl<P: Protocol> Reader<P> {
             world: World::new(protocol.without_conditions()),
             claiming: World::new(protocol.clone()),
             conditions: protocol.conditions().iter().map(|condition| (condition, bits_of(condition))).collect(),
-            events: IndexSet::default(),
+            events: Vec::new(),
+            places: HashMap::default(),
+            outputs: IndexSet::default(),
         }
     }
 
@@ -52,8 +61,31 @@ impl<P: Protocol> Reader<P> {
             Action::Drop(_) => Role::Optional,
             Action::Timeout(_, timer) => self.world.protocol.compared().role(timer),
         };
-        let event = if role == Role::Event { self.events.insert_full(*action).0 } else { 0 };
-        Kind { role, event: u16::try_from(event).expect("a configuration has fewer than 2^16 events") }
+        if role != Role::Event {
+            return Kind { role, event: 0 };
+        }
+        let event = self.places.get(action).copied().unwrap_or_else(|| self.add_event(action));
+        Kind { role, event }
+    }
+
+    /// Two actions that the model describes in the same words are one event.
+    fn add_event(&mut self, action: &ActionOf<P>) -> u16 {
+        let Action::Timeout(_, timer) = action else { unreachable!("only a timer is an event") };
+        let text = self.world.protocol.describe_action(action);
+        let place = self.events.iter().position(|known| known.text == text).unwrap_or_else(|| {
+            self.events.push(Event { text, kind: FixedState::default().hash_one(discriminant(timer)) });
+            self.events.len() - 1
+        });
+        let place = u16::try_from(place).expect("a configuration has fewer than 2^16 events");
+        self.places.insert(*action, place);
+        place
+    }
+
+    /// The value for [`Builder::add`].
+    #[inline]
+    pub(crate) fn output(&mut self, before: &WorldState<P>, action: &ActionOf<P>, after: &WorldState<P>) -> u16 {
+        let Some(output) = self.world.protocol.compared().output(before, action, after) else { return SILENT };
+        u16::try_from(self.outputs.insert_full(output).0).expect("a configuration has fewer than 2^16 outputs")
     }
 
     #[inline]
@@ -87,14 +119,13 @@ impl<P: Protocol> Reader<P> {
         Builder::new(fingerprint, script)
     }
 
-    pub(crate) fn finish(&self, builder: Builder, scope: &Scope<'_>) -> Graph {
-        let model = &self.world.protocol;
-        let event = |action| Event { key: format!("{action:?}"), text: model.describe_action(action) };
+    pub(crate) fn finish(self, builder: Builder, scope: &Scope<'_>) -> Graph {
         Graph {
             nodes: builder.nodes,
             edges: builder.edges,
-            events: self.events.iter().map(event).collect(),
-            properties: model.properties().iter().map(Claim::name).collect(),
+            events: self.events,
+            outputs: self.outputs.into_iter().collect(),
+            judged: (0..self.world.protocol.properties().len()).map(|index| 1 << index).sum(),
             timing: scope.timing,
             is_whole: scope.timing == Timing::Any && scope.along.is_none(),
         }
@@ -138,8 +169,8 @@ impl<P: Protocol> Walker for Whole<P> {
                     continue;
                 }
                 reader.world.step_into(&states[place], action, after);
-                let refuses = reader.world.protocol.compared().refuses(&states[place], action, after);
-                if builder.add(kind, index, refuses, hasher.hash_of(after)) {
+                let output = reader.output(&states[place], action, after);
+                if builder.add(kind, index, output, hasher.hash_of(after)) {
                     states.push_back(after.clone());
                 }
             }

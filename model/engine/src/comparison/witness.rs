@@ -15,7 +15,7 @@ impl Graph {
     /// The shortest path of the graph to a violation of the property with this index, within that property's conditions.
     #[must_use]
     pub fn violation(&self, property: usize) -> Option<Indices> {
-        let is_goal = |node: &Node, _| node.facts.claimed >> property & 1 == 1;
+        let is_goal = |node: &Node| node.facts.claimed >> property & 1 == 1;
         let exists = self.claimed_anywhere() >> property & 1 == 1;
         exists.then(|| indices(&shortest(self, self.timing, None, &is_goal)))
     }
@@ -25,16 +25,15 @@ pub(super) fn indices(steps: &[Edge]) -> Indices {
     Indices(std::iter::once(0).chain(steps.iter().map(|edge| edge.action.into())).collect())
 }
 
-/// The shortest path to a state that passes `is_goal`, which also learns if the last step has rejected a request.
-/// With `events`, the path has exactly those events.
+/// The shortest path to a state that passes `is_goal`. With `events`, the path has exactly those events.
 pub(super) fn shortest(
     graph: &Graph,
     timing: Timing,
     events: Option<&[u16]>,
-    is_goal: &dyn Fn(&Node, bool) -> bool,
+    is_goal: &dyn Fn(&Node) -> bool,
 ) -> Vec<Edge> {
     let last = events.map_or(0, <[u16]>::len);
-    if last == 0 && is_goal(graph.node(0), false) {
+    if last == 0 && is_goal(graph.node(0)) {
         return Vec::new();
     }
     // Each place has the index of its predecessor, and the step between them.
@@ -52,7 +51,7 @@ pub(super) fn shortest(
                 }
                 _ => position,
             };
-            if position == last && is_goal(graph.node(edge.to), edge.refuses) {
+            if position == last && is_goal(graph.node(edge.to)) {
                 let steps = std::iter::successors(Some((index, *edge)), |(before, _)| places[*before]);
                 let mut path: Vec<_> = steps.map(|(_, edge)| edge).collect();
                 path.reverse();

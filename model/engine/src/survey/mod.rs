@@ -54,7 +54,7 @@ use super::symbolic::Findings;
 pub use crate::hasher::Collector;
 
 /// Which search decides.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Strategy {
     Explicit,
     /// Falls back to the explicit search only where the symbolic one does not apply.

@@ -2,10 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use super::{Message, Timeline};
+use super::{Frame, Message, Timeline};
 use crate::scene::{Cell, Event, Row};
 
 impl Timeline {
+    /// True if `repetition` takes every step of this path, and shows the same states, decisions and messages.
+    #[must_use]
+    pub fn is_like(&self, repetition: &Self) -> bool {
+        let is_alike = |(own, other): (&Frame, &Frame)| {
+            !other.is_skipped && own.scene.events == other.scene.events && own.scene.rows == other.scene.rows
+        };
+        let messages =
+            |timeline: &Self| timeline.messages.iter().map(|one| (one.sent, one.text.clone())).collect::<Vec<_>>();
+        self.frames.iter().zip(&repetition.frames).all(is_alike) && messages(self) == messages(repetition)
+    }
+
     /// The step from which this path and `fixed` differ until this one violates `property`. An earlier difference that
     /// the two runs overcome did not cause the violation.
     #[must_use]

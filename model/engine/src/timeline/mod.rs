@@ -3,6 +3,8 @@
 mod changes;
 mod contrast;
 
+use serde::{Deserialize, Serialize};
+
 use self::changes::{changes, keep_removed};
 use crate::diagram::Diagram;
 use crate::protocol::{Catalogue, Protocol, Walk};
@@ -15,7 +17,10 @@ use crate::world::{Action, Envelope, World};
 /// It has what each step did and the scene after it, without the protocol's types. The text, the diagrams and the pages
 /// are all drawn from it, so they agree. Frame `n` is the state after step `n`, so there is one frame more than there
 /// are steps.
-#[derive(Debug)]
+///
+/// It has static names, so it can only be read from data that lives as long as the process.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(bound(deserialize = "'de: 'static"))]
 pub struct Timeline {
     /// The columns of the sequence diagram: the actors, between the outside parties that the path has.
     pub(crate) lanes: Vec<String>,
@@ -25,7 +30,8 @@ pub struct Timeline {
 }
 
 /// A step and the state after it.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone, Serialize, Deserialize)]
+#[serde(bound(deserialize = "'de: 'static"))]
 pub struct Frame {
     pub action: String,
     /// The lane of the actor that takes the step.
@@ -42,7 +48,7 @@ pub struct Frame {
     pub violations: Vec<Violation>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Message {
     pub(crate) src: usize,
     pub(crate) dst: usize,
@@ -56,7 +62,7 @@ pub struct Message {
     pub(crate) lost: bool,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Violation {
     pub id: &'static str,
     pub name: &'static str,

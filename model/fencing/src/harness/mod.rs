@@ -15,6 +15,7 @@ mod corruptions;
 pub mod display;
 pub(crate) mod events;
 pub mod goals;
+mod outputs;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;

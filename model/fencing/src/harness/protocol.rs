@@ -13,7 +13,7 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
-use fencepost_engine::outcome::{self, Compared, Impact, violates};
+use fencepost_engine::outcome::{self, Compared, Impact, Output, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::verbs::Verbs;
@@ -163,9 +163,8 @@ impl Compared<Self> for Fencing {
         Impact::losing(violates(world, state, "S10"))
     }
 
-    fn refuses(&self, before: &WorldState<Self>, _: &ActionOf<Self>, after: &WorldState<Self>) -> bool {
-        let copies = |state: &WorldState<Self>, sent| state.network.iter().filter(|other| *other == sent).count();
-        after.network.iter().any(|sent| sent.msg.error().is_some() && copies(after, sent) > copies(before, sent))
+    fn output(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {
+        super::outputs::of_step(self, before, action, after)
     }
 }
 

@@ -7,12 +7,13 @@ mod sampling;
 mod search;
 mod stories;
 mod typed;
+mod variation;
 
 pub use self::claims::{Claims, Property};
 pub use self::describe::Describe;
 pub use self::paths::Paths;
 pub use self::sampling::Sampling;
-pub use self::search::Search;
+pub use self::search::{Found, Lean, Query, Search, Until};
 pub use self::stories::Stories;
 pub(crate) use self::typed::Typed;
 

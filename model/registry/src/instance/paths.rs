@@ -3,13 +3,16 @@
 use fencepost_engine::assertion::within;
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::goals::MissError;
-use fencepost_engine::path::{Indices, PathError};
+use fencepost_engine::limits::Limits;
+use fencepost_engine::path::{Indices, PathError, States};
 use fencepost_engine::protocol::{Aim, Catalogue};
-use fencepost_engine::script::{Script, Steering};
+use fencepost_engine::repeat::Repetition;
+use fencepost_engine::script::{NamedScript, Script};
+use fencepost_engine::world::World;
 use fencepost_engine::{fair, goals};
 use stateright::Model;
 
-use super::{Property, Typed};
+use super::{Property, Typed, variation};
 
 pub trait Paths {
     /// Returns the properties that the last state of a path violates.
@@ -31,8 +34,14 @@ pub trait Paths {
     fn replayed(&self, script: &Script) -> Indices;
     /// See `Script::follow`.
     fn follow(&self, script: &Script, property: usize) -> Option<Indices>;
-    /// See `Script::steer`.
-    fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices>;
+    /// Like [`Self::follow`], but also tries variations of the steps.
+    fn varied(&self, script: &Script, property: usize, limits: &Limits) -> Option<Indices>;
+    /// The path of those actions of a script that exist here, and then of the steps that bring the system to rest.
+    fn settled(&self, script: &Script) -> Indices;
+    /// The script in the form that another program reads.
+    fn named(&self, script: &Script) -> NamedScript;
+    /// The script that another program has named.
+    fn read(&self, named: &NamedScript) -> Script;
     /// See `Script::shortened`.
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// The violations, preconditions and left conditions in the state to which a script leads.
@@ -74,21 +83,34 @@ impl<P: Catalogue> Paths for Typed<P> {
 
     fn replayed(&self, script: &Script) -> Indices {
         let world = self.world();
-        let index = |(state, action): (_, Option<_>)| {
-            let mut enabled = Vec::new();
-            world.actions(&state, &mut enabled);
-            enabled.iter().position(|other| Some(*other) == action)
-        };
-        let states = self.aligned(&world, script);
-        Indices([0].into_iter().chain(states.into_iter().map_while(index)).collect())
+        indices(&world, self.aligned(&world, script))
     }
 
     fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
         within(&self.0.name, || (self.1.compiled.follow)(script, &self.world(), property))
     }
 
-    fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices> {
-        within(&self.0.name, || (self.1.compiled.steer)(script, &self.world(), property, steering))
+    fn varied(&self, script: &Script, property: usize, limits: &Limits) -> Option<Indices> {
+        let world = self.world();
+        let length = script.actions(&world.protocol).len();
+        within(&self.0.name, || {
+            variation::first(length, limits, &|steering| (self.1.compiled.steer)(script, &world, property, steering))
+        })
+    }
+
+    fn settled(&self, script: &Script) -> Indices {
+        let world = self.world();
+        let mut repetition = Repetition::of(&world, &self.aligned(&world, script));
+        repetition.settle(&|_| false);
+        indices(&world, repetition.walk)
+    }
+
+    fn named(&self, script: &Script) -> NamedScript {
+        NamedScript::of(script, &self.0.protocol)
+    }
+
+    fn read(&self, named: &NamedScript) -> Script {
+        named.read(&self.world())
     }
 
     fn shortened(&self, script: &Script, property: usize) -> Script {
@@ -100,4 +122,14 @@ impl<P: Catalogue> Paths for Typed<P> {
         let states = self.aligned(&world, script);
         PropertyFlags { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
     }
+}
+
+/// The path of these states, up to the first that has no action.
+fn indices<P: Catalogue>(world: &World<P>, states: States<P>) -> Indices {
+    let index = |(state, action): (_, Option<_>)| {
+        let mut enabled = Vec::new();
+        world.actions(&state, &mut enabled);
+        enabled.iter().position(|other| Some(*other) == action)
+    };
+    Indices([0].into_iter().chain(states.into_iter().map_while(index)).collect())
 }

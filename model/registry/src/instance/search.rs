@@ -7,16 +7,19 @@ use fencepost_engine::comparison::{Graph, Scope};
 use fencepost_engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use fencepost_engine::distributed::live::{Live, Stopped};
 use fencepost_engine::distributed::settle::{Explored, united};
+use fencepost_engine::flags::ones;
 use fencepost_engine::goals::{AimError, Sought};
-use fencepost_engine::limits::{Limits, Observer, StopReason};
+use fencepost_engine::limits::{Limits, Observer, Silent, StopReason};
+use fencepost_engine::path::Indices;
 use fencepost_engine::predicate::Wanted;
 use fencepost_engine::protocol::{Aim, Catalogue, Protocol};
 use fencepost_engine::runs::{Counted, Order, Shortest};
 use fencepost_engine::search::{Labels, Number, Visit};
 use fencepost_engine::state_space::StateSpace;
-use fencepost_engine::survey::{Request, SearchResult};
+use fencepost_engine::survey::{Request, SearchResult, Strategy};
 use fencepost_engine::world::{World, WorldState};
 use fencepost_engine::{distributed, goals, search};
+use serde::{Deserialize, Serialize};
 use timely::worker::Worker;
 
 use super::{Claims, ModelInstance, Typed};
@@ -24,7 +27,49 @@ use super::{Claims, ModelInstance, Typed};
 /// The number of states that [`Search::identity`] hashes.
 const FIRST_STATES: usize = 300;
 
+/// One exhaustive search, as plain data, so that another program can run it.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub struct Query {
+    /// The properties to check, one bit each.
+    pub properties: u64,
+    pub until: Until,
+    pub strategy: Strategy,
+    pub lean: Lean,
+}
+
+/// When a search may end before it has all states.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Until {
+    /// One of these properties has failed.
+    AnyFails(u64),
+    /// Each checked property has its counterexample.
+    AllFail,
+    /// The same, for a caller that needs nothing else. The search then forgets all data that those properties do not need.
+    Decided,
+}
+
+/// Whether a search may merge states that differ only in data that no later step reads.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Lean {
+    Never,
+    /// Only if it still checks every property, and finds the same counterexamples.
+    IfExact,
+    Always,
+}
+
+/// The result of a [`Query`].
+#[derive(Serialize, Deserialize)]
+pub struct Found {
+    pub counted: Counted,
+    /// Each violated property, with its shortest counterexample.
+    pub paths: Vec<(usize, Indices)>,
+    /// The properties that a lean search has left out, one bit each.
+    pub skipped: u64,
+}
+
 pub trait Search {
+    /// Runs an exhaustive search. Returns `None` if the configuration takes random walks instead.
+    fn find(&self, query: Query, limits: &Limits) -> Option<Found>;
     /// Searches all states on `threads` threads, or takes the random walks, and checks every property.
     fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted;
     /// Finds the shortest path to a violation of the property with this index.
@@ -56,6 +101,10 @@ pub trait Search {
 }
 
 impl<P: Catalogue> Search for Typed<P> {
+    fn find(&self, query: Query, limits: &Limits) -> Option<Found> {
+        Some(run(self.state_space()?, query, limits))
+    }
+
     fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted {
         match self.0.walks {
             Some(taken) => (self.1.compiled.count_on_walks)(&self.0.protocol, taken, limits, observer),
@@ -139,4 +188,26 @@ impl<P: Catalogue> Search for Typed<P> {
         search::search(&self.world(), FIRST_STATES, &Limits::default(), &mut first);
         <u64 as Fingerprint>::of(&first.0)
     }
+}
+
+fn run(space: StateSpace, Query { properties, until, strategy, lean }: Query, limits: &Limits) -> Found {
+    let enough = |survey: &SearchResult| match until {
+        Until::AnyFails(wanted) => survey.counted().failed & wanted != 0,
+        Until::AllFail => ones(properties).all(|property| survey.violation(property).is_some()),
+        Until::Decided => false,
+    };
+    let request = Request {
+        properties,
+        enough: &enough,
+        stops_at: if until == Until::Decided { properties } else { 0 },
+        forgets: until == Until::Decided,
+        strategy,
+        lean: lean == Lean::Always || lean == Lean::IfExact && space.has_lean_paths(),
+        ..Request::new(limits, &Silent)
+    };
+    let survey = space.survey(&request);
+    let counted = survey.counted();
+    let paths = ones(counted.failed).filter_map(|index| Some((index, survey.violation(index)?))).collect();
+    let skipped = survey.symbolic.as_ref().and_then(|findings| findings.lean).unwrap_or(0);
+    Found { counted, paths, skipped }
 }

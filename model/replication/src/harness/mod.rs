@@ -12,6 +12,7 @@ mod corruptions;
 pub mod display;
 pub(crate) mod events;
 mod goals;
+mod outputs;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;

@@ -13,7 +13,7 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::diagram::Diagram;
 use fencepost_engine::events::Events;
 use fencepost_engine::fairness::Fairness;
-use fencepost_engine::outcome::{Compared, Impact, Role, violates};
+use fencepost_engine::outcome::{Compared, Impact, Output, Role, violates};
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene, last_step};
 use fencepost_engine::verbs::Verbs;
@@ -170,10 +170,13 @@ impl Compared<Self> for Replication {
         let (brokers, now) = (state.actors.brokers(), &state.actors.controller.now);
         let leader = brokers.get(usize::from(now.leader));
         let has_committed_all = |one: &Broker| one.leads() && one.leader_epoch == now.epoch && one.high == one.log.end;
-        let acknowledged = brokers.iter().any(|broker| broker.acked != 0).into();
-        Impact { acknowledged, ..Impact::losing(violates(world, state, "P1d")) }
+        super::outputs::records(state, violates(world, state, "P1d"))
             .with(Service::Leader, leader.is_some())
             .with(Service::Writes, leader.is_some_and(has_committed_all))
+    }
+
+    fn output(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {
+        super::outputs::of_step(self, before, action, after)
     }
 }
 

@@ -3,7 +3,7 @@
 use fencepost_registry::config::{Question, ResolvedConfig};
 use indexmap::IndexSet;
 
-use super::experiment::Sides;
+use crate::compare::Sides;
 use crate::hunt::plan::Change;
 use crate::hunt::{Entry, Hunt};
 
@@ -65,6 +65,6 @@ impl Hunt<'_> {
     pub(super) fn sides_at(&self, start: &Start, levels: &[usize]) -> Option<Sides> {
         let bounds = self.plan.combine(start.bounds.clone(), levels);
         let question = if start.is_scout { self.unsized_question(bounds) } else { self.within(bounds)?.0 };
-        self.baseline.as_ref()?.beside(self, &question)
+        Sides::new(self.baseline.as_deref()?, self, &question)
     }
 }

@@ -5,27 +5,27 @@
 
 use fencepost_engine::comparison::{Avoided, Harm, Harmful, Timing};
 use fencepost_engine::flags::ones;
-use fencepost_engine::keys::text;
+use fencepost_engine::keys::{About, text};
 use fencepost_fixtures::service::Service;
 use fencepost_registry::config::Question;
 
-use super::experiment::Sides;
 use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired};
-use crate::hunt::baseline::Compared;
+use crate::compare::{Compared, Sides};
+use crate::hunt::patch::Runs;
 use crate::hunt::{Entry, Hunt};
 use crate::question_file::COST_NAMES;
 
 /// A harm that no property describes, such as a partition that stays without a leader.
 #[derive(Clone)]
 pub(crate) struct Cost {
-    /// The name of the user's design within the bounds.
-    pub(crate) configuration: String,
-    pub(crate) other_configuration: String,
+    pub(crate) sides: Sides,
     pub(crate) harmful: Harmful,
-    /// The name of the user's rule or mutant without which the same events are harmless.
+    /// The name of the user's rule, mutant or patch without which the same events are harmless.
     pub(crate) cause: String,
     /// True if a question file of the design accepts this harm with this cause.
     pub(crate) is_accepted: bool,
+    /// In the report of a patch, its steps on both sides.
+    pub(in crate::hunt) runs: Option<Runs>,
 }
 
 impl Cost {
@@ -33,25 +33,19 @@ impl Cost {
         name_of(self.harmful.harm)
     }
 
-    /// A refusal is only shown, because many fixes are meant to refuse a request.
-    pub(crate) fn is_added(&self) -> bool {
-        self.harmful.harm != Harm::Refuses
-    }
-
     pub(crate) fn fails(&self) -> bool {
-        self.is_added() && !self.is_accepted
+        !self.is_accepted
     }
 }
 
 fn name_of(harm: Harm) -> &'static str {
-    let [loss, leader, writes, deletion, reassignment, refusal] = COST_NAMES;
+    let [loss, leader, writes, deletion, reassignment] = COST_NAMES;
     match harm {
         Harm::Loses => loss,
         Harm::Lacks(Service::Leader) => leader,
         Harm::Lacks(Service::Writes) => writes,
         Harm::Lacks(Service::Deletion) => deletion,
         Harm::Lacks(Service::Reassignment) => reassignment,
-        Harm::Refuses => refusal,
         Harm::Violates(property) => property,
     }
 }
@@ -71,13 +65,7 @@ impl Hunt<'_> {
         }
         let is_accepted =
             self.options.accepted.iter().any(|one| one.harm == name_of(harmful.harm) && one.cause == cause);
-        costs.push(Cost {
-            configuration: sides.changed.instance.name().to_owned(),
-            other_configuration: sides.baseline.instance.name().to_owned(),
-            harmful: harmful.clone(),
-            cause,
-            is_accepted,
-        });
+        costs.push(Cost { sides: sides.clone(), harmful: harmful.clone(), cause, is_accepted, runs: None });
     }
 
     /// The violation that describes the harm. A loss outside the properties' conditions has none, because the question
@@ -90,7 +78,7 @@ impl Hunt<'_> {
             Harm::Loses => {
                 ones(harmful.violated).min_by_key(|index| harm_rank(instance.model(), properties[*index].id))
             }
-            Harm::Lacks(_) | Harm::Refuses => None,
+            Harm::Lacks(_) => None,
         };
         self.diagnoser.case(sides.question.clone(), property?, &instance.script(&harmful.path))
     }
@@ -113,9 +101,12 @@ impl Hunt<'_> {
     /// Undoes one of the user's changes at a time. If no single one removes the harm, the cause is the first.
     fn cause_of_cost(&self, sides: &Sides, harmful: &Harmful) -> String {
         let mutant = self.question.parts().mutant.map(|mutant| Repair::Mutant(mutant.to_owned()));
-        let rules = sides.baseline.rules.iter().zip(&sides.changed.rules).filter(|(old, new)| old.value != new.value);
-        let rules = rules.map(|(old, _)| Repair::rule(&old.name, &text(&old.value)));
-        let changes: Vec<_> = mutant.into_iter().chain(rules).collect();
+        let is_changed =
+            |old: &&About| sides.changed.rules.iter().any(|new| new.name == old.name && new.value != old.value);
+        let rules =
+            sides.baseline.rules.iter().filter(is_changed).map(|old| Repair::rule(&old.name, &text(&old.value)));
+        let patch = sides.changed.is_patched.then_some(Repair::Patch);
+        let changes: Vec<_> = patch.into_iter().chain(mutant).chain(rules).collect();
         let removes =
             |change: &&Repair| self.has_harm(sides, &repaired(&sides.question, [*change]), harmful) == Some(false);
         let cause = changes.iter().filter(|_| changes.len() > 1).find(removes).or(changes.first());

@@ -8,11 +8,11 @@
 //! |---|---|
 //! | `bounds` | the sizes and seeds, under the user's pins |
 //! | `ladder` | the order of the comparisons |
-//! | `experiment` | one comparison |
-//! | `harms` | its result in the hunt's terms |
+//! | `harms` | the result of one comparison in the hunt's terms |
+//! | `differences` | what clients see differently |
 
 mod bounds;
-mod experiment;
+mod differences;
 mod harms;
 mod ladder;
 
@@ -21,7 +21,7 @@ use std::panic::resume_unwind;
 use std::sync::Mutex;
 use std::time::Duration;
 
-use fencepost_engine::comparison::Timing;
+use fencepost_engine::comparison::{Difference, Timing};
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::{assertion, effort};
@@ -29,17 +29,19 @@ use fencepost_registry::config::ResolvedConfig;
 use serde::Serialize;
 
 use self::bounds::Start;
-use self::experiment::Outcome;
-pub(super) use self::experiment::Sides;
 pub(crate) use self::harms::Cost;
 use self::ladder::{Ladder, Rung};
-use super::baseline::Effect;
+use super::patch::Events;
 use super::{Entry, Hunt};
+use crate::compare::{Effect, Outcome, Sides};
 
 /// This many comparisons are drawn together, and no more threads can be busy. Another number gives other reports.
 const BATCH: usize = 8;
 /// The limit of a graph that has only the events of one counterexample.
 const ALONG_STATES: u64 = 20_000;
+/// The search for differences adds one part in this many to the other work, and at most [`MOST_SEEKING`].
+const SEEKING_SHARE: u32 = 4;
+const MOST_SEEKING: Duration = Duration::from_secs(3);
 
 /// What the comparison of equal events has covered.
 #[derive(Clone, Default, Serialize, serde::Deserialize, schemars::JsonSchema)]
@@ -71,6 +73,9 @@ impl Covered {
 pub(super) struct EqualEvents {
     /// The worst first.
     pub(super) costs: Vec<Cost>,
+    pub(super) differences: Vec<Difference>,
+    /// The events that each side has in the compared bounds.
+    pub(super) events: Events,
     pub(super) covered: Covered,
     /// The counted work.
     pub(super) spent: Duration,
@@ -97,6 +102,8 @@ struct Run<'h> {
     ladder: Ladder,
     /// Several points can have the same bounds, so this has the names of the configurations.
     finished: BTreeMap<(String, Timing), Finished>,
+    /// The work that the search for differences may still do.
+    seeking: Duration,
     result: EqualEvents,
 }
 
@@ -104,7 +111,7 @@ impl Hunt<'_> {
     /// Compares until that has cost `budget`, or until a limit. Returns `None` if the design differs from its baseline only
     /// in its settings, so that they have different events.
     pub(super) fn compare_events(&self, baseline: &Self, budget: Duration, limits: &Limits) -> Option<EqualEvents> {
-        baseline.beside(self, &self.given)?;
+        Sides::new(baseline, self, &self.given)?;
         let mut entries = self.entries();
         entries.extend(baseline.entries());
         entries.retain(|entry| !entry.case.is_stall());
@@ -123,6 +130,7 @@ impl Hunt<'_> {
             ladder,
             starts: sizes.into_iter().chain(seeds).collect(),
             finished: BTreeMap::new(),
+            seeking: (budget / SEEKING_SHARE).min(MOST_SEEKING),
             result: EqualEvents::default(),
         };
         let follow_all = || entries.iter().filter(|entry| run.follow(&entry.case.config, &entry.case.path)).count();
@@ -133,7 +141,7 @@ impl Hunt<'_> {
             let Some(cost) = run.next_batch(budget.saturating_sub(spent)) else { break };
             spent += cost;
         }
-        run.result.spent = following + spent;
+        run.result.spent += following + spent;
         Some(run.finish())
     }
 }
@@ -151,7 +159,7 @@ impl Run<'_> {
         let script = config.instance.script(path);
         let mut has_finished = false;
         for (question, _) in self.hunt.in_own_size(config) {
-            let Some(sides) = self.baseline.beside(self.hunt, &question) else { continue };
+            let Some(sides) = Sides::new(self.baseline, self.hunt, &question) else { continue };
             if let Ok(outcome) = sides.compared(Timing::Any, Some(&script), &limits) {
                 has_finished |= outcome.comparison.cut.is_none();
                 self.enter_harms(&sides, &outcome);
@@ -175,10 +183,26 @@ impl Run<'_> {
         let mut cost = drawing;
         let results = self.run_all(&jobs);
         for ((rung, sides), (result, comparing)) in jobs.into_iter().zip(results) {
+            if let Ok(outcome) = &result {
+                self.note_differences(outcome);
+            }
             let ((), handling) = effort::measured(|| self.enter(rung, &sides, result));
             cost += comparing + handling;
         }
         Some(cost)
+    }
+
+    /// Its work has a budget of its own, so that it costs no comparison.
+    fn note_differences(&mut self, outcome: &Outcome) {
+        if self.hunt.design.is_patched {
+            self.result.events.add(outcome);
+        }
+        if !self.seeking.is_zero() {
+            let (found, cost) = effort::measured(|| differences::of(outcome, self.limits));
+            differences::add(&mut self.result.differences, found);
+            self.seeking = self.seeking.saturating_sub(cost);
+            self.result.spent += cost;
+        }
     }
 
     /// Draws until the batch is full, or could take all the time that is `left`.
@@ -270,6 +294,7 @@ impl Run<'_> {
             covered.with_unmatched_events += usize::from(finished.has_unmatched_events);
         }
         covered.too_large.retain(|name| complete(name, Timing::Any).is_none());
+        self.result.differences = differences::most_telling(self.result.differences);
         self.result.costs.sort_by_key(|cost| cost.harmful.harm.rank());
         self.result
     }

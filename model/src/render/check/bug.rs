@@ -10,15 +10,14 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::comparison;
 use super::grid::{self, Totals, cell, holds, violated};
-use crate::cause::{Length, rejected_in};
+use super::rejected;
+use crate::cause::Length;
 use crate::check::outcome::{CheckResult, Run};
 use crate::check::progress::short;
 use crate::render::bug::{run_or_read, withdrawal};
 use crate::render::scenario::quoted;
 use crate::render::text::{covered, first_of, hanging, paragraph};
-use crate::route::{
-    Column, Comparison, NamedBug, Rejected, Table, inflected, not_tried, releases_and_fix, total, tried,
-};
+use crate::route::{Column, Comparison, NamedBug, Table, inflected, not_tried, releases_and_fix, total, tried};
 
 /// A longer name of a cause does not fit a cell, and is replaced by the number of its note.
 const LONGEST_CAUSE: usize = 12;
@@ -56,7 +55,7 @@ impl<'a> Filled<'a> {
             filled.rows.extend(violated(with.as_slice()).into_iter().filter(is_new));
         }
         if let Some((with, change)) = with.zip(change) {
-            let differs = |id: &&str| change.judged.added.contains(id) || change.violation(id).is_none();
+            let differs = |id: &&str| change.effects.adds(id) || change.violation(id).is_none();
             filled.rows.extend(violated(&[with, change]).into_iter().filter(differs));
         }
         Some(filled)
@@ -164,7 +163,7 @@ impl<'a> Compared<'a> {
             out += &paragraph(&format!("Warning: the column \"{with}\" already has your rule, so it changes nothing."));
         }
         if alternatives && self.comparison.kip.is_some() {
-            out += &self.rejected();
+            out += &rejected::text(self.comparison, self.outcome);
             let tables = self.comparison.alternatives.iter().filter(|_| verbose);
             let tables =
                 tables.filter_map(|all| all.iter().map(|one| self.outcome.column(one)).collect::<Option<Vec<_>>>());
@@ -211,8 +210,8 @@ impl<'a> Compared<'a> {
             let name = filled.runs[0].1.property_name(id);
             let cell = |column: &Column| {
                 let Some(run) = filled.run(*column) else { return String::new() };
-                let is_other =
-                    |cause: &&_| !self.bugs().any(|bug| bug.is_cause(cause)) && !run.judged.added.contains(&id);
+                let is_users = *column == Column::Change && run.effects.adds(id);
+                let is_other = |cause: &&_| !is_users && !self.bugs().any(|bug| bug.is_cause(cause));
                 // A shorter violation with another cause can hide the bug that the run has confirmed.
                 let has_bug = *column == Column::Before
                     && self.bugs().any(|bug| bug.shortest.property == id && self.confirmation(bug).is_some())
@@ -230,7 +229,7 @@ impl<'a> Compared<'a> {
                     ),
                 };
                 let mark = if label.len() > LONGEST_CAUSE { format!("[{}]", notes.len() + 1) } else { label };
-                format!("KNOWN: {}", notes.entry(words).or_insert((mark, show)).0)
+                format!("FAIL, other bug: {}", notes.entry(words).or_insert((mark, show)).0)
             };
             rows.push([name.to_owned()].into_iter().chain(columns.iter().map(cell)).collect());
         }
@@ -357,31 +356,10 @@ impl<'a> Compared<'a> {
         };
         comparison::title(filled.runs[0].1) + &filled.runs.windows(2).map(of_pair).collect::<String>()
     }
-
-    /// Each other design with our result, the reason of the KIP or its discussion if we know one, and the flaw in our model.
-    fn rejected(&self) -> String {
-        let Comparison { name: kip, rejected, .. } = self.comparison;
-        if rejected.is_empty() {
-            return format!("\nThe models have no design that {kip} rejected.\n");
-        }
-        let (mut out, mut first) = (format!("\nDesigns that {kip} did not take:\n"), None);
-        let width = rejected.iter().map(|one| one.name.len()).max().unwrap_or(0);
-        for Rejected { name, config, proposal, changes } in rejected {
-            let Some(run) = self.outcome.column(config) else { continue };
-            let property = proposal.property.as_deref().expect("a rejected design has a property");
-            // A design can build on an earlier one, which has a row of its own.
-            let (_, flaw) = rejected_in(config).pop().expect("a rejected design has a flaw");
-            let _ = writeln!(out, "  {name:width$}  {}: {}", run.property_name(property), cell(run, property));
-            out.extend(proposal.reason().map(|reason| hanging("      ", &reason)));
-            out += &hanging("      ", &format!("Our analysis: {flaw}"));
-            first = first.or_else(|| run.violation(property).map(|_| format!("{name}{}", flags(changes.as_ref()))));
-        }
-        out + &first.map_or_default(|name| format!("To see one: {} show {name}\n", program()))
-    }
 }
 
 /// The user's changes as the flags of `show`, each after a space.
-fn flags(changes: Option<&Question>) -> String {
+pub(super) fn flags(changes: Option<&Question>) -> String {
     let bounds = changes.iter().flat_map(|all| &all.bounds);
     let bounds = bounds.map(|(key, value)| format!(" --set {}", quoted(&format!("{key}={value}"))));
     bounds.chain(changes.filter(|all| all.unconditional).map(|_| " --unconditional".to_owned())).collect()

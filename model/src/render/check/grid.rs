@@ -72,14 +72,8 @@ pub(super) struct Totals {
 impl Totals {
     /// A search that was cut short may have missed a violation, so it shows neither a fix nor a break.
     pub(super) fn add(&mut self, before: &Run, after: &Run, id: &str) {
-        // A fix can also uncover another of Kafka's bugs.
-        let is_kafkas =
-            after.causes.get(id).is_some_and(|one| one.kafka_bug().is_some() || one.cause.finding().is_some());
         match [before, after].map(|run| run.violation(id).is_some()) {
-            _ if after.judged.added.contains(&id) => self.broken += 1,
-            [false, true] if before.unviolated.is_some() && after.job.baseline.is_none() && !is_kafkas => {
-                self.broken += 1;
-            }
+            _ if after.effects.adds(id) => self.broken += 1,
             [true, false] if holds(after, id) => self.fixed += 1,
             [true, false] => self.undecided += 1,
             [_, true] => {

@@ -12,6 +12,7 @@ mod details;
 mod grid;
 pub(crate) mod markdown;
 mod overview;
+mod rejected;
 pub(crate) mod scope;
 pub(crate) mod summary;
 pub(crate) mod table;

@@ -158,7 +158,7 @@ pub fn action(action: &ActionOf<Consumer>) -> String {
 }
 
 /// Describes the results of a step that the application can observe.
-pub(super) fn told(effect: &Effect) -> Vec<String> {
+pub(in crate::harness) fn told(effect: &Effect) -> Vec<String> {
     let mut lines = Vec::new();
     if !effect.records.is_empty() {
         lines.push(format!("poll returns {}", records(effect.records.iter().copied())));

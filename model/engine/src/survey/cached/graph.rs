@@ -8,7 +8,6 @@ use super::sleep::Awake;
 use super::{Node, Parts, Tables};
 use crate::comparison::{Builder, Graph, Kind, Reader, Scope, VIOLATIONS, Walker};
 use crate::limits::StopReason;
-use crate::outcome::Compared;
 use crate::reads::Reads;
 use crate::survey::space::{Expand, LabelSets, Space, Successors};
 use crate::world::{STATE_HASHER, WorldState};
@@ -27,7 +26,7 @@ pub(super) fn graph_of<P: Reads>(protocol: &P, scope: &Scope<'_>) -> Result<Grap
         before: Loaded::new(&tables),
         after: Loaded::new(&tables),
         kinds: Vec::new(),
-        refusals: Memo::default(),
+        outputs: Memo::default(),
     };
     builder.run(&mut walker, scope)?;
     Ok(walker.reader.finish(builder, scope))
@@ -63,12 +62,12 @@ struct Cached<'a, P: Reads> {
     /// The kind of each action, by its number in the tables.
     kinds: Vec<Option<Kind>>,
     /// It has the keys of the cached handlers.
-    refusals: Memo<3, bool>,
+    outputs: Memo<3, u16>,
 }
 
 impl<P: Reads> Walker for Cached<'_, P> {
     fn expand(&mut self, block: &[u32], builder: &mut Builder) {
-        let Self { reader, tables, expander, states, released, before, after, kinds, refusals } = self;
+        let Self { reader, tables, expander, states, released, before, after, kinds, outputs } = self;
         // No step sleeps, so each state has one successor per action.
         let node = |number: &u32| Node { parts: states[(number - *released) as usize], awake: Awake::ALL };
         let nodes: Vec<_> = block.iter().map(node).collect();
@@ -87,14 +86,10 @@ impl<P: Reads> Walker for Cached<'_, P> {
                 if !builder.takes(kind) {
                     continue;
                 }
-                let refuses = refusals.get(event.key(&node.parts), || {
-                    reader.world.protocol.compared().refuses(
-                        state,
-                        tables.action(event),
-                        after.load(tables, &successor.parts),
-                    )
+                let output = outputs.get(event.key(&node.parts), || {
+                    reader.output(state, tables.action(event), after.load(tables, &successor.parts))
                 });
-                if builder.add(kind, index, refuses, STATE_HASHER.hash_one(key)) {
+                if builder.add(kind, index, output, STATE_HASHER.hash_one(key)) {
                     states.push_back(successor.parts);
                 }
             }

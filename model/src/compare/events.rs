@@ -5,11 +5,13 @@ use std::time::Duration;
 use fencepost_engine::comparison::{Comparison, Graph, Scope, Timing, compare};
 use fencepost_engine::effort;
 use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Walks;
 use fencepost_engine::script::Script;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
-use crate::hunt::Hunt;
+use super::Side;
+use super::behaviour::differs_near;
 
 /// The changed design may have this many times as many states as its baseline may.
 const MORE_STATES: u64 = 4;
@@ -21,42 +23,44 @@ const WALKS: Walks = Walks { seed: 0, number: 40, steps: 40 };
 
 /// Both designs in the same bounds. Both have the user's settings, because only equal bounds have the same events.
 #[derive(Clone)]
-pub(in crate::hunt) struct Sides {
+pub(crate) struct Sides {
     /// The question of `changed`.
-    pub(in crate::hunt) question: Question,
-    pub(in crate::hunt) changed: ResolvedConfig,
-    pub(in crate::hunt) baseline: ResolvedConfig,
+    pub(crate) question: Question,
+    pub(crate) changed: ResolvedConfig,
+    pub(crate) baseline: ResolvedConfig,
 }
 
-pub(in crate::hunt) struct Outcome {
-    pub(in crate::hunt) baseline: Graph,
+pub(crate) struct Outcome {
+    pub(crate) baseline: Graph,
+    pub(crate) changed: Graph,
     /// The states of the larger graph.
-    pub(super) states: u64,
+    pub(crate) states: u64,
     /// False if both designs have the same graph.
-    pub(super) acts: bool,
-    pub(in crate::hunt) comparison: Comparison,
-}
-
-impl Hunt<'_> {
-    /// `design` and this hunt's rules within the bounds of `question`. `None` if those are invalid, or if the two designs
-    /// differ only in their settings.
-    pub(in crate::hunt) fn beside(&self, design: &Self, question: &Question) -> Option<Sides> {
-        let question = Question { walks: Some(Question::EXHAUSTIVE), ..design.own(question) };
-        let changed = self.diagnoser.registry.configure(&question).ok()?;
-        let baseline = self.diagnoser.registry.configure(&self.own(&question)).ok()?;
-        (changed.instance.name() != baseline.instance.name()).then_some(Sides { question, changed, baseline })
-    }
+    pub(crate) acts: bool,
+    pub(crate) comparison: Comparison,
 }
 
 impl Sides {
+    /// Both designs within the bounds of `question`. `None` if those are invalid, or if the two differ only in their settings.
+    pub(crate) fn new<S: Side>(baseline: &S, design: &S, question: &Question) -> Option<Self> {
+        let registry = design.diagnoser().registry;
+        let question = Question { walks: Some(Question::EXHAUSTIVE), ..design.own(question) };
+        let changed = registry.configure(&question).ok()?;
+        let baseline = registry.configure(&baseline.own(&question)).ok()?;
+        (changed.instance.name() != baseline.instance.name()).then_some(Self { question, changed, baseline })
+    }
+
     /// True if a few random walks meet a step in which the designs differ.
-    pub(super) fn differ_on_walks(&self, limits: &Limits) -> bool {
+    pub(crate) fn differ_on_walks(&self, limits: &Limits) -> bool {
+        if self.changed.is_patched {
+            return differs_near(&self.changed, &self.baseline, &Indices(vec![0]), limits);
+        }
         let walking = self.changed.instance.with_walks(WALKS);
         walking.differs_from(self.baseline.instance.as_ref(), limits) == Ok(true)
     }
 
     /// Compares the designs on every sequence of events, or only on that of the path `along`.
-    pub(in crate::hunt) fn compared(
+    pub(crate) fn compared(
         &self,
         timing: Timing,
         along: Option<&Script>,
@@ -67,13 +71,16 @@ impl Sides {
             let baseline = self.baseline.instance.graph(&Scope { timing, along, limits })?;
             Ok((baseline, self.changed.instance.graph(&Scope { timing, along, limits: &larger })?))
         });
-        let (baseline, changed) = graphs?;
+        let (baseline, mut changed) = graphs?;
+        changed.keep_properties_of(&baseline);
+        let instance = &self.changed.instance;
+        let names: Vec<_> = instance.properties().iter().map(|one| instance.property_name(one.id)).collect();
         let acts = baseline != changed;
         let comparison = if acts {
-            effort::within(LEAST_TIME + MORE_TIME * building, || compare(&baseline, &changed, limits))
+            effort::within(LEAST_TIME + MORE_TIME * building, || compare(&baseline, &changed, &names, limits))
         } else {
             Comparison::default()
         };
-        Ok(Outcome { states: baseline.states().max(changed.states()) as u64, baseline, acts, comparison })
+        Ok(Outcome { states: baseline.states().max(changed.states()) as u64, baseline, changed, acts, comparison })
     }
 }

@@ -1,5 +1,7 @@
 //! Follows the actions of a path under other bounds or rules, where some of them may differ or not exist.
 
+mod named;
+
 use std::any::Any;
 use std::borrow::Cow;
 use std::mem::discriminant;
@@ -7,19 +9,29 @@ use std::sync::Arc;
 
 use stateright::Model;
 
-use super::assertion::with_steps;
-use super::fair;
-use super::path::{Indices, PathError, walk};
-use super::protocol::{Catalogue, Protocol};
-use super::repeat::same_kind;
-use super::world::{Action, ActionOf, World};
+pub use self::named::NamedScript;
+use crate::assertion::with_steps;
+use crate::fair;
+use crate::path::{Indices, PathError, walk};
+use crate::protocol::{Catalogue, Protocol};
+use crate::repeat::same_kind;
+use crate::world::{Action, ActionOf, World};
 
 /// The actions of a path. Unlike its indices, they keep their meaning in other configurations of the protocol.
 #[derive(Clone)]
-pub struct Script {
-    actions: Arc<dyn Any + Send + Sync>,
-    /// The name of each actor. Its index depends on the bounds: the controller comes after the last broker.
-    roles: Arc<[String]>,
+pub enum Script {
+    Own {
+        actions: Arc<dyn Any + Send + Sync>,
+        /// The name of each actor. Its index depends on the bounds: the controller comes after the last broker.
+        roles: Arc<[String]>,
+    },
+    Foreign(Arc<dyn ForeignScript>),
+}
+
+/// The actions of a path in another program, whose model can have other types.
+pub trait ForeignScript: Any + Send + Sync {
+    /// The same actions in this program's model.
+    fn translated(&self) -> &Script;
 }
 
 /// How closely an enabled action resembles one of a script, the closest first.
@@ -49,20 +61,26 @@ fn roles<P: Protocol>(protocol: &P) -> Arc<[String]> {
 impl Script {
     pub(crate) fn of<P: Protocol>(world: &World<P>, path: &Indices) -> Result<Self, PathError> {
         let actions: Vec<_> = walk(world, path)?.into_iter().filter_map(|(_, action)| action).collect();
-        Ok(Self { actions: Arc::new(actions), roles: roles(&world.protocol) })
+        Ok(Self::Own { actions: Arc::new(actions), roles: roles(&world.protocol) })
     }
 
     /// The actions, each at the actor of `protocol` that has the same role.
     pub fn actions<P: Protocol>(&self, protocol: &P) -> Cow<'_, [ActionOf<P>]> {
-        let own = self.actions.downcast_ref::<Vec<ActionOf<P>>>().map(Cow::from);
+        let (own, own_roles) = match self {
+            Self::Own { actions, roles } => (actions.downcast_ref::<Vec<ActionOf<P>>>().map(Cow::from), roles),
+            Self::Foreign(script) => return script.translated().actions(protocol),
+        };
         let mut actions = own.expect("the script comes from this protocol");
         let roles = roles(protocol);
-        if roles == self.roles {
+        if roles == *own_roles {
             return actions;
         }
         let moved = |id: u8| {
+            if id == ABSENT {
+                return id;
+            }
             // Actors with one name keep their order.
-            let (earlier, rest) = self.roles.split_at(id.into());
+            let (earlier, rest) = own_roles.split_at(id.into());
             let mut same = (0..ABSENT).zip(&*roles).filter(|(_, role)| **role == rest[0]);
             same.nth(earlier.iter().filter(|role| **role == rest[0]).count()).map_or(ABSENT, |(id, _)| id)
         };
@@ -91,7 +109,7 @@ impl Script {
         let (mut state, mut path, mut enabled) = (world.initial(), Indices(vec![0]), Vec::new());
         with_steps(&world.protocol, |taken| {
             while (claim.holds)(world, &state) {
-                super::effort::spend(1, |prices| prices.step_ns);
+                crate::effort::spend(1, |prices| prices.step_ns);
                 enabled.clear();
                 world.actions(&state, &mut enabled);
                 let index = steering(enabled.len(), &|index, step| likeness::<P>(&actions[step], &enabled[index]))?;
@@ -119,7 +137,7 @@ impl Script {
                 }
             }
         }
-        Self { actions: Arc::new(actions), roles: roles(&world.protocol) }
+        Self::Own { actions: Arc::new(actions), roles: roles(&world.protocol) }
     }
 }
 
@@ -135,7 +153,7 @@ fn follow<P: Catalogue>(
     let mut actions = actions.iter();
     with_steps(&world.protocol, |taken| {
         while claim.is_none_or(|claim| (claim.holds)(world, &state)) {
-            super::effort::spend(1, |prices| prices.step_ns);
+            crate::effort::spend(1, |prices| prices.step_ns);
             enabled.clear();
             world.actions(&state, &mut enabled);
             let index = actions.find_map(|action| {

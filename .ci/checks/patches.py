@@ -1,0 +1,128 @@
+"""Builds a patched `fencepost-model` with the edits in patches.yaml, and reviews each against the unpatched one.
+
+wired       Hard-wiring a rule or a mutant gives the entries that the hunt of that rule or mutant gives.
+structure   A refactoring gives no difference, and what only one program has is reported.
+mistakes    Each mistake fails the review, or shows as a difference. Kafka passes each exported trace.
+"""
+
+import argparse
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+ROOT = Path(__file__).resolve().parents[2]
+EDITS = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
+SWITCH = (
+    "{{ static IS: std::sync::LazyLock<bool> = std::sync::LazyLock::new("
+    '|| std::env::var("FENCEPOST_PATCH").is_ok_and(|name| name == "{}")); *IS }}'
+)
+
+type Report = dict[str, Any]
+
+
+def patched_sources() -> dict[str, bytes]:
+    """The contents of every file of the repository, with the edits."""
+    names = subprocess.check_output(["git", "ls-files"], cwd=ROOT, text=True).splitlines()
+    sources = {name: (ROOT / name).read_bytes() for name in names if (ROOT / name).is_file()}
+    always = [("", edit) for edit in [*EDITS["refactoring"], EDITS["wiring"]]]
+    for name, edit in [*always, *EDITS["structure"].items(), *EDITS["mistakes"].items()]:
+        if "file" in edit:
+            text = sources[edit["file"]].decode()
+            if text.count(edit["old"]) != 1:
+                sys.exit(f"{edit['file']} does not have this text exactly once:\n{edit['old']}")
+            new = re.sub(r"\bON\b", f"({SWITCH.format(name)})", edit["new"])
+            sources[edit["file"]] = text.replace(edit["old"], new).encode()
+    return sources
+
+
+def build() -> Path:
+    """Only a file that differs is written, so that the next item compiles nothing."""
+    folder = ROOT / "target/patches"
+    for name, contents in patched_sources().items():
+        path = folder / name
+        if not path.is_file() or path.read_bytes() != contents:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(contents)
+    command = ["cargo", "build", "--quiet", "--release", "--locked", "-p", "fencepost-model", "--target-dir", "target"]
+    subprocess.run(command, cwd=folder, check=True)
+    return folder / "target/release/fencepost-model"
+
+
+class Reviews:
+    def __init__(self, programs: Path, effort: int, folder: Path) -> None:
+        self.baseline = programs / "fencepost-model"
+        self.replayer = programs / "fencepost-conformance"
+        self.patched = build()
+        self.effort = effort
+        self.folder = folder
+
+    def hunt(self, program: Path, arguments: list[str], patch: str = "") -> tuple[int, str, Report]:
+        report = self.folder / "report.json"
+        command = [str(program), "hunt", *arguments, "--effort", str(self.effort), "--json", str(report)]
+        environment = os.environ | {"FENCEPOST_PATCH": patch}
+        before = os.times()
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+        seconds = os.times().children_user - before.children_user
+        print(f"{seconds:5.1f} CPU-seconds, exit {done.returncode}: {patch or arguments}: {done.stdout.split('\n')[0]}")
+        if done.returncode not in (0, 1, 4):
+            sys.exit(done.stdout + done.stderr)
+        return done.returncode, " ".join(done.stdout.split()), json.loads(report.read_text(encoding="utf-8"))
+
+    def review(self, design: str, patch: str, *flags: str) -> tuple[int, str, Report]:
+        # The baseline inherits the variable, but has no code that reads it.
+        return self.hunt(self.patched, [design, "--against", str(self.baseline), *flags], patch)
+
+    def wired(self, change: str) -> str | None:
+        model, sign, own = re.split(r"([ +])", change)
+        arguments = [f"{model}/4.4+{own}"] if sign == "+" else [f"{model}/4.4", "--rule", own]
+        expected = effects(self.hunt(self.baseline, arguments)[2], own)
+        found = effects(self.review(f"{model}/4.4", change)[2], own)
+        return None if found == expected and found else f"the rule has {sorted(expected)}, but the patch {sorted(found)}"
+
+    def structure(self, name: str) -> str | None:
+        edit = EDITS["structure"].get(name, {"design": "replication/4.4", "exits": 0, "says": "found no difference"})
+        code, text, _ = self.review(edit["design"], name)
+        return None if code == edit["exits"] and edit["says"] in text else f"exit code {code}: {text}"
+
+    def mistakes(self, name: str) -> str | None:
+        traces = self.folder / name
+        code, text, report = self.review(EDITS["mistakes"][name]["design"], name, "--export", str(traces))
+        exported = list(traces.glob("*.yaml"))
+        print(f"      {len(report['differences'])} differences, {len(exported)} traces, {text.count('Not exported')} without one")
+        if exported and subprocess.run([self.replayer, "replay", traces], capture_output=True, check=False).returncode:
+            return "the reference fails an exported trace"
+        return None if code == 1 or report["differences"] else f"it passes without a difference: {text}"
+
+
+def effects(report: Report, change: str) -> set[tuple[str, str]]:
+    """What the change fixes and adds. A cause that is the change itself has another name on each route."""
+    own = {"patch", change, f"rule-{change.partition('=')[0]}"}
+    entries = [one for one in report["verdicts"] + report["fixed"] if one["change"] in ("fixed", "added")]
+    causes = {(one["change"], "the change" if one["cause"] in own else one["cause"]) for one in entries}
+    return causes | {("cost", one["name"]) for one in report["costs"]}
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--bin-dir", type=Path, required=True, help="the folder of the unpatched programs")
+    parser.add_argument("--effort", type=int, default=3)
+    parser.add_argument("part", choices=["wired", "structure", "mistakes"])
+    parser.add_argument("names", nargs="*", help="only these edits")
+    arguments = parser.parse_args()
+    names = arguments.names or [*EDITS[arguments.part], *(["refactoring"] if arguments.part == "structure" else [])]
+    with tempfile.TemporaryDirectory() as folder:
+        check = getattr(Reviews(arguments.bin_dir.resolve(), arguments.effort, Path(folder)), arguments.part)
+        failures = [f"{name}: {why}" for name in names if (why := check(name))]
+    print(*failures, f"{len(names) - len(failures)} of {len(names)} as expected", sep="\n")
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,124 @@
+//! The traces of `hunt --export`.
+//!
+//! Each has the steps of an added harm, with the baseline's responses. So the baseline passes it, and it needs no rule that
+//! a released replayer lacks. It is written only if the changed design responds otherwise.
+
+use std::path::Path;
+
+use fencepost_engine::path::Indices;
+use fencepost_engine::protocol::{Aim, Goal};
+use fencepost_fixtures::program::printable;
+use fencepost_fixtures::{Document, reader};
+use fencepost_registry::ModelInstance;
+use fencepost_registry::baseline::Unpatched;
+use fencepost_run::OutputFolder;
+
+use crate::error::CliError;
+use crate::hunt::HuntResult;
+use crate::terminal::print;
+use crate::traces;
+
+/// An added harm.
+struct Harm<'a> {
+    name: String,
+    title: String,
+    changed: &'a dyn ModelInstance,
+    baseline: &'a dyn ModelInstance,
+    /// A path of `changed`.
+    path: &'a Indices,
+}
+
+/// Several hunts can find the same harm, so each then has a numbered folder.
+pub(crate) fn export(outcomes: &[HuntResult], mut folder: OutputFolder<'_>, root: &Path) -> Result<(), CliError> {
+    for (number, outcome) in (1..).zip(outcomes) {
+        let root = if outcomes.len() > 1 { root.join(u32::to_string(&number)) } else { root.to_owned() };
+        for harm in added(outcome) {
+            match harm.trace() {
+                Ok(text) => {
+                    let file = root.join(format!("{}.yaml", harm.name));
+                    folder.write(&file, &text)?;
+                    print(format!("Exported {}\n", printable(&file.display().to_string())))?;
+                }
+                Err(why) => print(format!("Not exported: {}, because {why}\n", harm.name))?,
+            }
+        }
+    }
+    Ok(folder.save_manifest()?)
+}
+
+fn added(outcome: &HuntResult) -> Vec<Harm<'_>> {
+    let name = |cause: &str, harm: &str| {
+        let name = if cause == harm { harm.to_owned() } else { format!("{cause}-{harm}") };
+        name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-")
+    };
+    let mut all = Vec::new();
+    for entry in outcome.entries.iter().filter(|entry| entry.is_added()) {
+        let Some(baseline) = entry.compared.as_ref().and_then(|compared| compared.other.as_ref()) else { continue };
+        all.push(Harm {
+            name: name(&entry.name(), entry.case.property_name()),
+            title: format!("The steps with which a change violates {}", entry.case.property_name()),
+            changed: entry.case.config.instance.as_ref(),
+            baseline: baseline.instance.as_ref(),
+            path: &entry.case.path,
+        });
+    }
+    for cost in &outcome.costs {
+        all.push(Harm {
+            name: name(&cost.cause, cost.name()),
+            title: format!("The steps with which a change {}", cost.harmful.harm),
+            changed: cost.sides.changed.instance.as_ref(),
+            baseline: cost.sides.baseline.instance.as_ref(),
+            path: &cost.harmful.path,
+        });
+    }
+    all
+}
+
+impl Harm<'_> {
+    /// The error completes "not exported, because".
+    fn trace(&self) -> Result<String, String> {
+        // A property can judge a request that is still in flight, so both sides go on until they are at rest.
+        let path = self.changed.settled(&self.changed.script(self.path));
+        let repetition = self.baseline.settled(&self.changed.script(&path));
+        let text = match Unpatched::of(self.baseline) {
+            Some(unpatched) => unpatched.trace(&repetition)?,
+            None => yaml(self.baseline, &repetition)?,
+        };
+        let mut trace =
+            reader::document(&text).map_err(|error| format!("the baseline's trace is unreadable: {error}"))?;
+        let header = trace.header_mut();
+        header.id = format!("{}/review/{}", header.protocol, self.name).parse()?;
+        header.title.clone_from(&self.title);
+        if self.passes(&trace, &path)? {
+            return Err("the change alters no response or state that a trace of those steps has".to_owned());
+        }
+        trace.to_yaml().map_err(|error| error.message)
+    }
+
+    /// True if the changed design gives the trace's responses. `path` has its own run of those steps.
+    fn passes(&self, trace: &Document, path: &Indices) -> Result<bool, String> {
+        if let Some(passes) = traces::of(self.changed).passes_trace(trace) {
+            return Ok(passes);
+        }
+        let mut own = document(self.changed, path)?;
+        own.header_mut().clone_from(trace.header());
+        Ok(own == *trace)
+    }
+}
+
+fn document(instance: &dyn ModelInstance, path: &Indices) -> Result<Document, String> {
+    let goal = Goal {
+        id: "review/steps".parse()?,
+        title: "The steps of a review".to_owned(),
+        configuration: instance.name().to_owned(),
+        aim: Aim::Label(Vec::new()),
+        rests_on: Vec::new(),
+        twin: None,
+    };
+    traces::of(instance).trace(&goal, path).map_err(|error| format!("no trace has those steps: {error}"))
+}
+
+/// Any path as a trace.
+pub(crate) fn yaml(instance: &dyn ModelInstance, path: &Indices) -> Result<String, String> {
+    document(instance, path)?.to_yaml().map_err(|error| error.message)
+}
