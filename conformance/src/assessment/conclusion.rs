@@ -7,7 +7,7 @@ use fencepost_run::UNFINISHED;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use super::diagnosis::{BugResult, KipResult, KipStatus};
-use super::{Assessment, TargetKind, Word};
+use super::{Assessment, Word};
 use crate::exit::Exit;
 use crate::replay::bugs::{fixes, protocol_of};
 use crate::replay::expectations::is_listable;
@@ -27,7 +27,7 @@ impl Assessment {
         }
         self.errors.iter().for_each(|error| ledger.add(Cause::Error, error));
         if let Some(fault) = &self.run.gave_up {
-            let text = format!("The run stopped after repeated {} errors. The last was: {fault}", self.target);
+            let text = format!("The run stopped after repeated {} errors. The last was: {fault}", self.target.kind);
             ledger.add(Cause::Error, text);
         }
         let not_run = self.totals().not_run;
@@ -120,7 +120,7 @@ impl Assessment {
                 format!("{target} has no new failure, but its expectation list {}.", self.fault_of_list())
             }
             _ if self.reported().any(|result| result.is_broken() && !self.is_listed(result)) => {
-                format!("{target} was not tested completely, because of a {} error.", self.target)
+                format!("{target} was not tested completely, because of a {} error.", self.target.kind)
             }
             _ => format!("{target} was not tested completely."),
         }]
@@ -142,7 +142,7 @@ impl Assessment {
         Protocol::ALL.into_iter().map(move |protocol| (protocol, totals(protocol))).filter(|(_, all)| all.planned > 0)
     }
 
-    /// For a broker, one sentence per protocol that says how much of it was tested.
+    /// If only client requests reach the target, one sentence per protocol that says how much of it was tested.
     pub(crate) fn coverage(&self) -> Vec<String> {
         let describe = |(protocol, totals): (Protocol, Totals)| {
             let Totals { planned, passed, broken, .. } = totals;
@@ -164,7 +164,11 @@ impl Assessment {
             }
             sentence
         };
-        self.protocols().filter(|_| self.target == TargetKind::Broker).map(describe).collect()
+        if self.target.is_driven || self.target.runs_consumer {
+            Vec::new()
+        } else {
+            self.protocols().map(describe).collect()
+        }
     }
 }
 

@@ -153,7 +153,8 @@ impl Request<'_> {
     fn of_traces(&self, name: &str, own: &[&Bug], bugs: &[BugResult]) -> Option<Evidence> {
         let Some((weight, mut reason)) = of_bugs(name, bugs) else {
             // A broker has every protocol, although its address does not show them all.
-            let reason = self.why_left_out(own[0]).filter(|_| self.view.is_broker && self.protocols.is_empty())?;
+            let reason =
+                self.why_left_out(own[0]).filter(|_| !self.view.abilities.is_driven && self.protocols.is_empty())?;
             return Some((Weight::Nothing, reason));
         };
         if weight == Weight::Kept && own.iter().any(|fix| self.is_partial(fix)) {
@@ -182,8 +183,8 @@ impl Request<'_> {
             traces.truncate(1);
         }
         let shown = some_ids(traces.iter(), 1);
-        let reaches_leader =
-            self.view.is_broker && (self.protocols.is_empty() || self.protocols.contains(&Protocol::Consumer));
+        let reaches_leader = !self.view.abilities.runs_consumer
+            && (self.protocols.is_empty() || self.protocols.contains(&Protocol::Consumer));
         let lost = observed.iter().find(|it| ids.contains(it.id().as_str()) && is_lost(it));
         let reason = match result {
             Presence::Absent if lost.is_some() => {
@@ -227,7 +228,7 @@ impl Request<'_> {
         if self.lacks_exact_traces && traces.is_empty() && self.bugs.contains_key(fix.name) {
             return "no history has reached the situation in which it shows".to_owned();
         }
-        if self.lacks_exact_traces && traces.is_empty() && !self.view.is_broker {
+        if self.lacks_exact_traces && traces.is_empty() && self.view.abilities.is_driven {
             return format!(
                 "only Kafka's exact responses show it, which --compatible-with or `test {}` compares",
                 fix.name
@@ -239,7 +240,7 @@ impl Request<'_> {
             Some(format!("{} would test it, but {}", trace.id(), why.to_string().lines().next()?))
         });
         declined.unwrap_or_else(|| {
-            if self.view.is_broker {
+            if !self.view.abilities.is_driven {
                 return "it needs a driver".to_owned();
             }
             let needs = controls.lacks(traces).map(|needs| format!("a driver with {needs} could decide it"));
@@ -251,7 +252,7 @@ impl Request<'_> {
         let protocol = protocol_of(fix);
         if !self.protocols.is_empty() && !self.protocols.contains(&protocol) {
             Some(format!("--protocol leaves out {protocol}"))
-        } else if self.view.is_broker && matches!(protocol, Protocol::Replication | Protocol::Consumer) {
+        } else if !self.view.abilities.is_driven && matches!(protocol, Protocol::Replication | Protocol::Consumer) {
             Some(format!("it needs a driver with the protocol {protocol}"))
         } else if self.view.hello.protocols.contains(&protocol) {
             None

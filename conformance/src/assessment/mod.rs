@@ -30,7 +30,7 @@ use crate::replay::expectations::Checked;
 use crate::replay::fingerprint::Fingerprint;
 use crate::replay::result::{Run, Totals, TraceResult};
 use crate::replay::verdict::Verdict;
-use crate::targets::Hello;
+use crate::targets::{Abilities, Hello};
 
 /// A run with its conclusions.
 ///
@@ -38,7 +38,7 @@ use crate::targets::Hello;
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Assessment {
     pub(crate) run: Run,
-    pub(crate) target: TargetKind,
+    pub(crate) target: Abilities,
     /// The command line that repeats a result, before and after the arguments that select it.
     pub(crate) command: [String; 2],
     /// True if only some tests were selected. An entry of the expectation list may then match no result.
@@ -65,15 +65,6 @@ pub(crate) struct Assessment {
     pub(crate) notes: Vec<String>,
 }
 
-/// What a crash or a time-out is attributed to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]
-#[strum(serialize_all = "lowercase")]
-pub(crate) enum TargetKind {
-    Driver,
-    Broker,
-    Client,
-}
-
 /// The five words for a result, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
 #[strum(serialize_all = "UPPERCASE")]
@@ -87,7 +78,7 @@ pub(crate) enum Word {
 }
 
 impl Assessment {
-    pub(crate) fn new(run: Run, target: TargetKind) -> Self {
+    pub(crate) fn new(run: Run, target: Abilities) -> Self {
         Self {
             run,
             target,
@@ -109,7 +100,7 @@ impl Assessment {
 
     /// A run in which the target of this name never started.
     pub(crate) fn empty(name: &str) -> Self {
-        Self { is_filtered: true, ..Self::new(Run::new(Hello::named(name), Vec::new()), TargetKind::Driver) }
+        Self { is_filtered: true, ..Self::new(Run::new(Hello::named(name), Vec::new()), Abilities::DRIVER) }
     }
 
     fn is_apart(&self, result: &TraceResult) -> bool {

@@ -9,13 +9,13 @@ use super::Assessment;
 use super::diagnosis::{BugResult, Diagnosis, KipStatus};
 use super::kips::Request;
 use super::promises::BugTest;
+use crate::replay::accepted::Accepted;
 use crate::replay::bugs::{bugs_of, fixes, is_own_trace, protocol_of, records_a_bug};
 use crate::replay::cause::Mismatch;
 use crate::replay::design::Choice;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
 use crate::replay::regression::{Regression, Tested};
-use crate::replay::standard::Standard;
 use crate::replay::verdict::Verdict;
 
 /// What an exported twin has shown of its bug.
@@ -27,9 +27,9 @@ pub(crate) struct TwinResult {
 }
 
 impl TwinResult {
-    pub(crate) fn new(test: &Regression<'_>, tested: &Tested, view: View<'_>, is_reference: bool) -> Self {
+    pub(crate) fn new(test: &Regression<'_>, tested: &Tested, view: View<'_>) -> Self {
         let (fix, id, verdict) = (test.fix, &test.twin.header().id, &tested.replay.verdict);
-        let other_route = if view.hello.protocols.contains(&protocol_of(fix)) && !view.is_broker {
+        let other_route = if view.hello.protocols.contains(&protocol_of(fix)) && view.abilities.is_driven {
             "`fencepost-conformance test` also tries the bug's other traces and random histories".to_owned()
         } else {
             format!("Test it with --target, on a driver with the protocol {}", protocol_of(fix))
@@ -52,7 +52,9 @@ impl TwinResult {
             _ => format!("{id} has not tested it. {other_route}"),
         };
         // A wrong response fails the run by itself, whatever its cause is. So does any difference in the reference.
-        let is_answered = verdict.cause().is_some_and(|it| is_reference || !matches!(it.mismatch, Mismatch::State(_)));
+        let is_answered = verdict
+            .cause()
+            .is_some_and(|it| view.abilities.plays_designs || !matches!(it.mismatch, Mismatch::State(_)));
         let has_grounds = tested.presence != Presence::Undecided || verdict.failure().is_some();
         let traces = Vec::from_iter(has_grounds.then(|| id.clone()));
         let is_open = tested.presence == Presence::Undecided && !is_answered;
@@ -94,7 +96,7 @@ impl Assessment {
             }
         }
         let is_untouched = |bug: &BugResult| bug.result == Presence::Undecided && bug.traces.is_empty();
-        if bugs.iter().any(is_untouched) && self.tested.is_none() && !request.view.is_broker {
+        if bugs.iter().any(is_untouched) && self.tested.is_none() && request.view.abilities.is_driven {
             self.notes.push(
                 "`fencepost-conformance test` also plays random histories, which need fewer features.".to_owned(),
             );
@@ -201,7 +203,7 @@ impl Assessment {
     pub(crate) fn diagnose_reference(
         &mut self,
         traces: &[Document],
-        standards: &BTreeMap<TraceId, Vec<Standard>>,
+        accepted: &BTreeMap<TraceId, Vec<Accepted>>,
         choice: &Choice<'_>,
     ) {
         let results: BTreeMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
@@ -214,7 +216,7 @@ impl Assessment {
                 [first, ..] => first.other_names().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name),
             };
             // A trace that another argument has selected too has the worse of two verdicts.
-            let own = ids.iter().filter(|id| standards.get(*id).is_some_and(|all| all.len() == 1));
+            let own = ids.iter().filter(|id| accepted.get(*id).is_some_and(|all| all.len() == 1));
             let (presence, shown, reason): (_, Vec<_>, _) = if choice.is_empty() {
                 let records_it = |id: &&TraceId| {
                     named.iter().any(|fix| is_own_trace(fix, id.as_str()))
@@ -224,7 +226,7 @@ impl Assessment {
                 let reason = "the reference reproduces it, because each trace runs under its own design".to_owned();
                 (Presence::Present, own.filter(records_it).cloned().collect(), reason)
             } else {
-                let is_compared = |id: &&TraceId| matches!(standards[*id][0], Standard::Fixed(_));
+                let is_compared = |id: &&TraceId| accepted[*id][0].is_experiment();
                 let deciding =
                     own.filter(is_compared).filter_map(|id| results.get(id).filter(|it| it.verdict().was_compared()));
                 let (mut failed, passed): (Vec<_>, Vec<_>) = deciding.copied().partition(|it| it.failure().is_some());

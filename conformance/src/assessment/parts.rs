@@ -61,7 +61,7 @@ const KIP_320: &[Part] = &[
         is_in: |trace, is_own, view| {
             let Document::Consumer(Trace { body: Body::Behaviour(it), .. }) = trace else { return false };
             let mut nodes = it.steps.iter().filter_map(|step| step.at.as_ref());
-            is_own && !view.is_broker && nodes.any(|node| node.as_str() == CONSUMER)
+            is_own && view.abilities.runs_consumer && nodes.any(|node| node.as_str() == CONSUMER)
         },
     },
 ];

@@ -36,8 +36,14 @@ impl Promise {
     }
 }
 
-#[derive(Clone, Debug, Default, Serialize, schemars::JsonSchema)]
+// Every judge of histories or sequences reports a broken promise as this type.
+#[derive(Clone, Debug, Serialize, schemars::JsonSchema)]
 pub(crate) struct Breach {
+    #[serde(skip)]
+    pub(crate) promise: &'static str,
+    /// The kind of the breach in words. Expectation lists store it.
+    #[serde(skip)]
+    pub(crate) harm: &'static str,
     /// What went wrong, as a clause.
     pub(crate) message: String,
     /// The requests up to the breach, each with its response.
@@ -50,6 +56,12 @@ pub(crate) struct Breach {
     pub(crate) is_listed: bool,
     /// The file to which the history was written.
     pub(crate) saved: Option<String>,
+}
+
+impl Breach {
+    pub(crate) fn new(promise: &'static str, harm: &'static str, message: String) -> Self {
+        Self { promise, harm, message, requests: Vec::new(), bug: None, is_listed: false, saved: None }
+    }
 }
 
 #[derive(Debug, Serialize, schemars::JsonSchema)]

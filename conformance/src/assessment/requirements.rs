@@ -2,14 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::sync::LazyLock;
 
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Fixture, Protocol, ReadError, TraceId, corpus};
 use fencepost_run::ledger::Ledger;
 
+use super::Assessment;
 use super::promises::Judged;
-use super::{Assessment, TargetKind};
 use crate::replay::bugs::{bugs_of, names_bugs};
 use crate::replay::reason::Reason;
 use crate::replay::result::{Source, TraceResult};
@@ -83,16 +82,23 @@ impl Requirements {
         Self { arguments: others.collect(), files, ..Self::default() }
     }
 
-    /// Adds the trace's file, unless the trace is built in. A copy under its built-in path, as in a clone of fencepost or
-    /// after `export`, is not the user's own either.
+    /// Adds the trace's file, unless the trace is built in. An unchanged copy of a built-in trace counts as that trace,
+    /// wherever it lies.
     pub(crate) fn add_trace(&mut self, fixture: &Fixture) {
-        static BUILT_IN: LazyLock<BTreeSet<&str>> = LazyLock::new(|| corpus::ids().collect());
-        let id = fixture.id().as_str();
-        let is_ours = Path::new(&fixture.source).with_extension("").ends_with(id) && BUILT_IN.contains(id);
-        if !is_ours && !names_bugs(&fixture.source) {
+        if !names_bugs(&fixture.source) && !is_built_in(fixture) {
             self.files.entry(fixture.source.clone()).or_default().push(fixture.id().clone());
         }
     }
+}
+
+/// The text decides, so that the result does not depend on a folder's name. Other line ends are no change.
+fn is_built_in(fixture: &Fixture) -> bool {
+    let Some(ours) = corpus::files().iter().find(|file| file.id == fixture.id().as_str()) else { return false };
+    let path = Path::new(&fixture.source);
+    if !path.is_file() {
+        return fixture.source == ours.path;
+    }
+    std::fs::read_to_string(path).is_ok_and(|text| text.lines().eq(ours.text.lines()))
 }
 
 impl Assessment {
@@ -112,10 +118,9 @@ impl Assessment {
         let has_evidence = self.planned().any(is_evidence);
         ledger.require("the run", has_evidence, || {
             if self.reported().any(TraceResult::is_broken) {
-                return format!("No test has a result, because of a {} error. Fix that error first.", self.target);
+                return format!("No test has a result, because of a {} error. Fix that error first.", self.target.kind);
             }
-            let other =
-                if self.target == TargetKind::Driver { "the target's hello" } else { "the reasons in this report" };
+            let other = if self.target.is_driven { "the target's hello" } else { "the reasons in this report" };
             format!("Nothing was compared conclusively. Check the selected traces and {other}.")
         });
         for (bug, is_shown) in &self.requirements.undecided {
@@ -134,7 +139,7 @@ impl Assessment {
                     "Fix that error first."
                 } else if named.contains(&protocol) {
                     "Remove it from --protocol, or fix that."
-                } else if self.target == TargetKind::Broker {
+                } else if !self.target.is_driven {
                     "Fix that, or name the other protocols with --protocol."
                 } else {
                     "Remove it from the driver's hello, or name the other protocols with --protocol."
@@ -166,7 +171,8 @@ impl Assessment {
     fn main_reason<'r>(&self, results: impl Iterator<Item = &'r TraceResult>) -> String {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for result in results {
-            let other = || if result.is_broken() { format!("{} error", self.target) } else { "not run".to_owned() };
+            let other =
+                || if result.is_broken() { format!("{} error", self.target.kind) } else { "not run".to_owned() };
             *counts.entry(result.verdict().reason().map_or_else(other, Reason::heading)).or_default() += 1;
         }
         let reason = counts.into_iter().max_by_key(|(_, count)| *count).map(|(reason, _)| reason);

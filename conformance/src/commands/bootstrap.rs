@@ -6,12 +6,12 @@ use std::time::Duration;
 use clap::Args;
 use fencepost_run::{interruption_flag, limit_shutdown};
 
-use super::output::refuse_text;
 use super::target::{TargetArgs, seconds};
-use crate::assessment::TargetKind;
 use crate::assessment::causes::quoted;
 use crate::bootstrap::{Administration, Client, Cluster, Security, VersionCap};
 use crate::replay::compatibility::Release;
+use crate::runs::output::refuse_text;
+use crate::subjects::Subject;
 
 /// The time allowed for shutdown after a signal. It is long because the run must delete its topics and groups.
 const SHUTDOWN_SECONDS: u64 = 60;
@@ -52,10 +52,6 @@ impl BootstrapArgs {
         self.command_config.as_deref()
     }
 
-    pub(super) fn kind(&self) -> TargetKind {
-        if self.is_set() { TargetKind::Broker } else { TargetKind::Driver }
-    }
-
     /// The flags that name the target and its release in a printed command. A command line may have a secret.
     pub(super) fn placeholder(&self, target: &TargetArgs, release: Option<Release>) -> Vec<String> {
         let own = self.is_set().then(|| "--bootstrap ADDRESS".to_owned()).or(target.placeholder());
@@ -68,8 +64,17 @@ impl BootstrapArgs {
         release.into_iter().chain(properties).chain(caps).chain(hooks).chain(own).collect()
     }
 
+    /// The subject that the flags name: this broker, or else the `target`.
+    pub(super) fn open_or(&self, target: &TargetArgs, has_list: bool) -> Result<Box<dyn Subject>, String> {
+        if !self.is_set() {
+            return target.open();
+        }
+        target.refuse_transcript()?;
+        Ok(Box::new(self.connect(target, has_list)?))
+    }
+
     /// With `has_list`, an invalid response breaks each trace that gets it, so that an expectation list can name them.
-    pub(super) fn connect(&self, target: &TargetArgs, has_list: bool) -> Result<Cluster, String> {
+    fn connect(&self, target: &TargetArgs, has_list: bool) -> Result<Cluster, String> {
         let addresses = self.bootstrap.iter().map(|text| address(text)).collect::<Option<Vec<_>>>();
         // The error does not quote the argument, because a URL may contain a password.
         let addresses = addresses.ok_or("--bootstrap expects HOST:PORT, such as localhost:9092")?;

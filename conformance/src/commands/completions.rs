@@ -2,8 +2,8 @@
 
 use clap::Args;
 
-use super::output::finish;
 use crate::exit::Exit;
+use crate::runs::output::finish;
 
 /// Print a shell completion script
 ///

@@ -1,4 +1,4 @@
-//! The command line. Each command has one file with its arguments and its implementation.
+//! The command line. Each command has one file that parses its flags. `runs` does the work of those that judge.
 
 // The doc comments are help texts, which a terminal shows without Markdown.
 #![allow(clippy::doc_markdown)]
@@ -6,16 +6,11 @@
 mod bootstrap;
 mod completions;
 mod fuzz;
-mod histories;
-mod input;
-mod judge;
 mod list;
-mod output;
 mod replay;
 mod reporting;
 mod serve;
 mod show;
-mod spinner;
 mod target;
 mod test;
 mod verify_log;
@@ -26,7 +21,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use fencepost_run::{ignore_closed_pipe, limit_shutdown};
 
 use crate::exit::Exit;
-use output::fail;
+use crate::runs::output::fail;
 
 /// How long a command may take to write its reports after a signal.
 const SHUTDOWN_SECONDS: u64 = 10;

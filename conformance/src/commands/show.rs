@@ -3,10 +3,10 @@
 use clap::Args;
 
 use super::list::selected;
-use super::output::{fail, finish};
 use crate::exit::Exit;
 use crate::replay::bugs::names_bugs;
 use crate::report::show::{Form, render};
+use crate::runs::output::{fail, finish};
 
 /// Show a trace as numbered steps, a sequence diagram or YAML
 ///

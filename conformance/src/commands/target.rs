@@ -3,18 +3,14 @@
 use std::fs::File;
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 
 use clap::Args;
-use fencepost_run::Outputs;
+use fencepost_run::{Outputs, interruption_flag};
 
-use super::output::{cannot_write, report_fault};
-use crate::assessment::Assessment;
-use crate::protocols::reference::ReferenceLauncher;
+use crate::runs::output::cannot_write;
+use crate::subjects::{BuiltIn, Subject};
 use crate::targets::driver::DriverCommand;
 use crate::targets::driver::journal::{HELLO, Journal};
-use crate::targets::implementation::Launcher;
 
 /// The value of `--target` that selects the built-in reference implementation.
 const REFERENCE: &str = "reference";
@@ -49,6 +45,27 @@ impl TargetArgs {
     pub(super) fn is_reference(&self) -> bool {
         self.target == REFERENCE
     }
+
+    /// The subject of `--target`. No driver starts yet.
+    pub(super) fn open(&self) -> Result<Box<dyn Subject>, String> {
+        if self.is_reference() {
+            self.refuse_transcript()?;
+            return Ok(Box::new(BuiltIn));
+        }
+        let journal = match &self.transcript {
+            Some(path) => start_transcript(path).map_err(|error| cannot_write(path, &error))?,
+            None => Journal::default(),
+        };
+        let Self { target, start_timeout, step_timeout, .. } = self;
+        Ok(Box::new(DriverCommand::parse(target, *start_timeout, *step_timeout, interruption_flag(), journal)?))
+    }
+
+    pub(super) fn refuse_transcript(&self) -> Result<(), String> {
+        match self.transcript {
+            Some(_) => Err("--transcript saves the lines that a driver gets, so it needs --target COMMAND".to_owned()),
+            None => Ok(()),
+        }
+    }
 }
 
 pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {
@@ -58,22 +75,6 @@ pub(super) fn seconds(text: &str) -> Result<std::time::Duration, String> {
     } else {
         Err("expected more than 0 and at most 86400 seconds".to_owned())
     }
-}
-
-/// Returns the launcher for `--target`.
-pub(super) fn launcher(arguments: &TargetArgs, cancelled: &Arc<AtomicBool>) -> Result<Box<dyn Launcher>, String> {
-    if arguments.is_reference() {
-        return match arguments.transcript {
-            Some(_) => Err("--transcript saves the lines that a driver gets, so it needs --target COMMAND".to_owned()),
-            None => Ok(Box::new(ReferenceLauncher)),
-        };
-    }
-    let journal = match &arguments.transcript {
-        Some(path) => start_transcript(path).map_err(|error| cannot_write(path, &error))?,
-        None => Journal::default(),
-    };
-    let TargetArgs { target, start_timeout, step_timeout, .. } = arguments;
-    Ok(Box::new(DriverCommand::parse(target, *start_timeout, *step_timeout, Arc::clone(cancelled), journal)?))
 }
 
 /// Replaces only an earlier transcript.
@@ -87,11 +88,4 @@ fn start_transcript(path: &Path) -> io::Result<Journal> {
         }
     }
     Journal::with_transcript(File::create(path)?)
-}
-
-/// Enters what the run has learned about its target outside any test.
-pub(super) fn enter_account(assessment: &mut Assessment, launcher: &dyn Launcher) {
-    let account = launcher.account();
-    assessment.errors.extend(account.fault.map(report_fault));
-    assessment.skipped = account.skipped;
 }

@@ -1,23 +1,29 @@
-//! Plays random or saved histories on a target, and judges only what the protocol promises (docs/reference/tests.md).
+//! The judges. Each tests a [`Subject`](crate::subjects::Subject) in its own way (docs/reference/tests.md).
 //!
-//! A history lists intentions, and never a response. A step that is impossible does nothing, so every part of a history
-//! is a history, it runs on any implementation, and shrinking is deletion. Each protocol has a [`Judge`].
-//!
-//! | Subject | File |
+//! | Judge | Module |
 //! |---|---|
-//! | a run of many histories, and the repetition of a saved one | `run` |
-//! | shrinking | `shrink` |
-//! | the format of a saved history | `file` |
+//! | the basic checks of a driver | `smoke` |
+//! | the responses in a trace | `traces` |
+//! | random sequences, and the promises of a log | `sequences` |
+//! | the histories of a coordinator | `coordinator` |
+//! | the histories of replicas, without and with a network | `replicas`, `faults` |
+//!
+//! A *history* lists intentions, and never a response. A step that is impossible does nothing, so every part of a history
+//! is a history, it runs on any implementation, and shrinking is deletion. Each kind of history has a [`Judge`]. `run`
+//! plays many, `shrink` shortens one, `file` saves it, and `venue` has the terms on which they are judged.
 
 pub(crate) mod coordinator;
 mod faults;
 pub(crate) mod file;
 pub(crate) mod replicas;
 mod run;
+pub(crate) mod sequences;
 mod shrink;
+pub(crate) mod smoke;
+pub(crate) mod traces;
+mod venue;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use fencepost_bugs::design::Design;
@@ -30,17 +36,15 @@ use self::coordinator::Coordinator;
 use self::faults::Faults;
 use self::file::Saved;
 use self::replicas::Replicas;
+use self::venue::Stage;
+pub(crate) use self::venue::{Excuses, Venue};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::fuzz::Workload;
 use crate::replay::harms::{Digest, Harms};
 use crate::saving::Output;
-use crate::targets::implementation::Implementation;
-use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
-
-/// After one stall, a group gets this many times the longest time in which the broker has converged.
-const STALL_FACTOR: u32 = 3;
-const SHORTEST_PATIENCE: Duration = Duration::from_millis(100);
+use crate::subjects::Instances;
+use crate::targets::{Fault, Feature, Hello};
 
 /// The harm of a request in which the target's code has thrown.
 const INTERNAL_ERROR: &str = "a request fails with an internal error";
@@ -48,7 +52,7 @@ const INTERNAL_ERROR: &str = "a request fails with an internal error";
 /// Generates and judges the histories of one protocol.
 pub(crate) trait Judge {
     /// One entry of a saved history: a map with one key.
-    type Step: Clone + Serialize + DeserializeOwned;
+    type Step: Clone + Send + Sync + Serialize + DeserializeOwned;
 
     const WORKLOAD: Workload;
     /// It completes "the promises of ...".
@@ -73,7 +77,7 @@ pub(crate) trait Judge {
     /// The bugs of this design that the judge recognises.
     fn bugs(design: &Design) -> BTreeSet<&'static str>;
     /// True if this history, which breaks `promise`, would also test it after a repair.
-    fn tests(promise: &str, history: &[Self::Step], played: &Observed, stage: &Stage<'_>) -> bool;
+    fn tests(promise: &str, history: &[Self::Step], played: &Observed, venue: &Venue<'_>) -> bool;
     /// Tries to show the breach of a shrunk history with fewer requests.
     fn abridge(promise: &str, example: &mut Example<Self::Step>, stage: &mut Stage<'_>) -> Result<(), Fault>;
 }
@@ -85,6 +89,8 @@ pub(crate) struct Planned<S> {
     /// What they cover, for the report.
     scope: Option<String>,
 }
+
+type Seeds<'a> = &'a mut (dyn Iterator<Item = u64> + Send);
 
 /// A [`Judge`], without the type of its steps.
 #[derive(Clone, Copy)]
@@ -98,8 +104,8 @@ pub(crate) struct Mode {
     pub(crate) bugs: fn(&Design) -> BTreeSet<&'static str>,
     /// Parses the text of a saved history, and returns its length.
     parse: fn(&str) -> Result<usize, YamlError>,
-    pub(crate) random: fn(&mut Stage<'_>, &mut dyn Iterator<Item = u64>, bool, &mut Output<'_>) -> Judged,
-    pub(crate) repeat: fn(&mut Stage<'_>, &Saved) -> Judged,
+    pub(crate) random: fn(&Venue<'_>, &Instances<'_>, Seeds<'_>, bool, &mut Output<'_>) -> Judged,
+    pub(crate) repeat: fn(Venue<'_>, &Instances<'_>, &Saved) -> Judged,
 }
 
 impl Mode {
@@ -125,59 +131,6 @@ impl Mode {
     pub(crate) fn protocol(&self) -> Protocol {
         self.workload.protocol()
     }
-}
-
-/// What differs if the target is a broker's address.
-#[derive(Clone, Copy)]
-pub(crate) struct Address {
-    /// How long a group may take to converge. A driver gets no time, because it does nothing between two requests.
-    pub(crate) patience: Duration,
-    /// True if each subscription is sent with an empty pattern.
-    pub(crate) sends_pattern: bool,
-}
-
-/// The target, and how it is judged.
-pub(crate) struct Stage<'a> {
-    pub(crate) target: &'a mut dyn Implementation,
-    pub(crate) hello: &'a Hello,
-    /// The settings for `reset`.
-    pub(crate) settings: Settings<'a>,
-    pub(crate) excuses: Excuses,
-    /// The bugs that the user has named. If there are any, only their promises are judged.
-    pub(crate) named: Vec<&'static BugTest>,
-    /// The values of `--allow`.
-    pub(crate) allowed: &'a [String],
-    pub(crate) address: Option<Address>,
-    pub(crate) cancelled: &'a AtomicBool,
-    pub(crate) progress: Progress,
-}
-
-/// The breaches that do not fail a run.
-#[derive(Default)]
-pub(crate) struct Excuses {
-    /// The Kafka bugs that the target may have.
-    pub(crate) bugs: BTreeSet<&'static str>,
-    /// No breach of this promise is excused. Related bugs share a cause, and its name can depend on the release.
-    pub(crate) except: Option<&'static str>,
-    /// The Kafka bugs that a run for other bugs does not judge.
-    pub(crate) unnamed: BTreeSet<&'static str>,
-    /// The harms of each promise in the user's list.
-    pub(crate) listed: BTreeMap<&'static str, Harms>,
-}
-
-/// What a run has reached so far.
-#[derive(Default)]
-pub(crate) struct Progress {
-    /// The promise for which the history is shrunk, or was saved.
-    focus: Option<&'static str>,
-    /// True if the history comes from a file.
-    is_saved: bool,
-    /// The number of this repetition. By address, each has its own topics.
-    repetition: usize,
-    /// True once a group has used all its time without converging.
-    has_stalled: bool,
-    /// The longest time in which a group has converged.
-    slowest: Duration,
 }
 
 /// What one history has shown.
@@ -305,31 +258,8 @@ impl Observed {
             .is_none_or(|first| (is_listed, bug.is_some()) < (first.is_listed, first.bug.is_some()));
         if is_better {
             let (message, requests) = describe();
-            self.breaches.insert(promise, Breach { message, requests, bug, is_listed, saved: None });
+            self.breaches.insert(promise, Breach { requests, bug, is_listed, ..Breach::new(promise, harm, message) });
         }
         is_better
-    }
-}
-
-impl Stage<'_> {
-    fn allows(&self, promise: &str) -> bool {
-        self.allowed.iter().any(|name| name == promise)
-    }
-
-    /// A run waits out only its first stall.
-    fn patience(&self) -> Duration {
-        let full = self.address.map_or(Duration::ZERO, |address| address.patience);
-        let short = SHORTEST_PATIENCE.max(self.progress.slowest * STALL_FACTOR);
-        if self.progress.has_stalled { full.min(short) } else { full }
-    }
-
-    fn play<J: Judge>(&mut self, history: &[J::Step]) -> Result<Observed, Fault> {
-        if self.cancelled.load(Ordering::Relaxed) {
-            return Err(Fault::new(FaultKind::Interrupted, "the run was interrupted"));
-        }
-        let played = J::play(history, self)?;
-        self.progress.slowest = self.progress.slowest.max(played.slowest);
-        self.progress.has_stalled |= matches!(played.end, End::Stalled(_));
-        Ok(played)
     }
 }

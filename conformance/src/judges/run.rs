@@ -1,18 +1,21 @@
 //! Plays the histories of many seeds, or repeats a saved one, and adds up what they have shown.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::Ordering;
+use std::ops::ControlFlow;
 
 use super::file::{self, Saved};
 use super::shrink::shrink;
-use super::{End, Example, Judge, Novelty, Observed, Planned, Stage};
+use super::venue::Progress;
+use super::{End, Example, Judge, Novelty, Observed, Planned, Seeds, Venue};
 use crate::assessment::promises::{Breach, Judged, PromiseResult};
+use crate::pool;
 use crate::replay::harms::{ANY_HISTORY, Harms, history_name};
 use crate::saving::Output;
+use crate::subjects::Instances;
 use crate::targets::Fault;
 
 /// A broker's assignor can depend on the random topic ids. If half of them hide a bug, it then passes once in 65,536 runs.
-const REPETITIONS_BY_ADDRESS: usize = 16;
+const LIVE_REPETITIONS: usize = 16;
 /// A run ends after this many histories in a row without a result. A broker's first refusal ends it at once.
 const WITHOUT_RESULT_LIMIT: u64 = 10;
 
@@ -31,11 +34,11 @@ struct Tally<S> {
 
 impl<S: Clone> Tally<S> {
     /// With a `focus` or with named bugs, only their promises are judged.
-    fn new<J: Judge<Step = S>>(stage: &Stage<'_>) -> Self {
-        let is_named = |name| stage.named.is_empty() || stage.named.iter().any(|test| test.promise == name);
-        let is_judged = |name| stage.progress.focus.is_none_or(|focus| focus == name) && is_named(name);
+    fn new<J: Judge<Step = S>>(venue: &Venue<'_>, focus: Option<&str>) -> Self {
+        let is_named = |name| venue.named.is_empty() || venue.named.iter().any(|test| test.promise == name);
+        let is_judged = |name| focus.is_none_or(|focus| focus == name) && is_named(name);
         let promises = J::PROMISES.iter().filter(|it| is_judged(it.name));
-        let promises = promises.map(|promise| PromiseResult::new(*promise, stage.allowed)).collect();
+        let promises = promises.map(|promise| PromiseResult::new(*promise, venue.allowed)).collect();
         let judged = Judged::new(J::WORKLOAD.protocol(), promises, J::KIPS);
         Self { judged, examples: BTreeMap::new(), excused: BTreeMap::new(), refusal: None, without_result: 0 }
     }
@@ -46,7 +49,7 @@ impl<S: Clone> Tally<S> {
         history_name: &str,
         history: &[S],
         played: &Observed,
-        stage: &Stage<'_>,
+        venue: &Venue<'_>,
     ) -> bool {
         let judged = &mut self.judged;
         let origin = origin_of(history_name);
@@ -61,16 +64,16 @@ impl<S: Clone> Tally<S> {
             for (&(_, harm, bug), digest) in played.harms.iter().filter(|((promise, ..), _)| *promise == name) {
                 result.bugs.insert(bug);
                 // A broker's assignor can depend on the random topic ids, so its bug shows in other histories each time.
-                match stage.address {
+                match venue.live {
                     Some(_) if bug.is_some() => harms.add(harm, bug, ANY_HISTORY, None),
                     Some(_) => harms.add(harm, bug, history_name, None),
                     None => harms.add(harm, bug, history_name, Some(*digest)),
                 }
             }
             result.harms.extend(&harms);
-            let novelty = Novelty::of(&harms, stage.excuses.listed.get(name));
+            let novelty = Novelty::of(&harms, venue.excuses.listed.get(name));
             // A known bug is named only if it explains every breach, and a saved file must be able to pass.
-            let is_test = J::tests(name, history, played, stage);
+            let is_test = J::tests(name, history, played, venue);
             let rank = |it: &Breach, novelty, is_test| (!it.is_listed, novelty, it.bug.is_none(), is_test);
             let is_better =
                 |old: &Example<S>| rank(breach, novelty, is_test) > rank(&old.breach, old.novelty, old.is_test);
@@ -84,7 +87,7 @@ impl<S: Clone> Tally<S> {
             End::Refused(why) => {
                 judged.skipped.insert(format!("`reset`: {why}"));
                 self.refusal = Some(why.clone());
-                let limit = if stage.address.is_some() { 1 } else { WITHOUT_RESULT_LIMIT };
+                let limit = if venue.live.is_some() { 1 } else { WITHOUT_RESULT_LIMIT };
                 return judged.histories > 0 || self.without_result < limit;
             }
             End::Dropped(why) => {
@@ -94,7 +97,7 @@ impl<S: Clone> Tally<S> {
             End::Complete | End::Stalled(_) | End::Early => self.without_result = 0,
         }
         judged.histories += 1;
-        let is_repeatable = played.end == End::Complete && stage.address.is_none();
+        let is_repeatable = played.end == End::Complete && venue.live.is_none();
         judged.finished.extend(is_repeatable.then(|| history_name.to_owned()));
         judged.operations += played.operations;
         judged.skipped.extend(played.skipped.iter().cloned());
@@ -134,74 +137,92 @@ fn origin_of(history_name: &str) -> &str {
 
 /// Plays every history, also after a breach, because one bug must not hide another. Shrinks and saves one per promise.
 pub(super) fn random<J: Judge>(
-    stage: &mut Stage<'_>,
-    seeds: &mut dyn Iterator<Item = u64>,
+    venue: &Venue<'_>,
+    instances: &Instances<'_>,
+    seeds: Seeds<'_>,
     is_sample: bool,
     output: &mut Output<'_>,
 ) -> Judged {
-    let (mut tally, hello, mut is_whole) = (Tally::new::<J>(stage), stage.hello, true);
-    let Planned { histories, scope } = J::planned(hello, is_sample);
+    let mut tally = Tally::new::<J>(venue, None);
+    let mut is_whole = true;
+    let Planned { histories, scope } = J::planned(venue.hello, is_sample);
     tally.judged.scope = scope;
     let random = seeds.flat_map(|seed| {
-        J::generate(seed, hello).into_iter().enumerate().map(move |(index, steps)| (history_name(seed, index), steps))
+        let histories = J::generate(seed, venue.hello).into_iter().enumerate();
+        histories.map(move |(index, steps)| (history_name(seed, index), steps))
     });
-    for (name, history) in histories.into_iter().chain(random) {
-        match stage.play::<J>(&history) {
-            Ok(played) => is_whole = tally.add::<J>(&name, &history, &played, stage),
-            Err(_) if stage.cancelled.load(Ordering::Relaxed) => break,
+    let play = |(name, history): (String, Vec<J::Step>)| {
+        let played = venue.on_stage(instances, Progress::default(), |stage| stage.play::<J>(&history));
+        (name, history, played)
+    };
+    pool::in_order(venue.jobs, histories.into_iter().chain(random), play, |(name, history, played)| {
+        match played {
+            Ok(played) if tally.add::<J>(&name, &history, &played, venue) => return ControlFlow::Continue(()),
+            Ok(_) => is_whole = false,
+            Err(_) if venue.is_cancelled() => {}
             Err(fault) => {
-                let saved = output
-                    .save(&format!("{}-broken-{}", J::WORKLOAD, origin_of(&name)), &file::write(None, None, &history));
+                let text = file::write(None, None, &history);
+                let saved = output.save(&format!("{}-broken-{}", J::WORKLOAD, origin_of(&name)), &text);
                 tally.judged.fault = Some((Fault { message: format!("{fault} (history {name})"), ..fault }, saved));
             }
         }
-        if !is_whole || tally.judged.fault.is_some() {
-            break;
-        }
+        ControlFlow::Break(())
+    });
+    if tally.judged.fault.is_none() {
+        tally.judged.fault = shrink_all::<J>(venue, instances, &mut tally.examples).map(|fault| (fault, None));
     }
-    for (&promise, example) in &mut tally.examples {
-        if stage.allows(promise) {
-            continue;
-        }
-        if tally.judged.fault.is_none()
-            && let Err(fault) = shrink::<J>(stage, promise, example)
-            && !stage.cancelled.load(Ordering::Relaxed)
-        {
-            tally.judged.fault = Some((Fault { message: format!("shrinking stopped: {fault}"), ..fault }, None));
-        }
+    for (promise, example) in tally.examples.iter_mut().filter(|(promise, _)| !venue.allows(promise)) {
         let text = file::write(Some(promise), example.breach.bug, &example.history);
-        let saved = output.save(&format!("{}-{promise}-{}", J::WORKLOAD, example.origin), &text);
-        example.breach.saved = saved;
+        example.breach.saved = output.save(&format!("{}-{promise}-{}", J::WORKLOAD, example.origin), &text);
     }
     tally.finish(is_whole)
 }
 
+/// Shrinks the examples of the promises that are not allowed to fail. Returns the fault that has stopped that.
+fn shrink_all<J: Judge>(
+    venue: &Venue<'_>,
+    instances: &Instances<'_>,
+    examples: &mut BTreeMap<&'static str, Example<J::Step>>,
+) -> Option<Fault> {
+    let shrink_one = |example: &mut Example<J::Step>| {
+        let promise = example.breach.promise;
+        let progress = Progress { focus: Some(promise), ..Progress::default() };
+        venue.on_stage(instances, progress, |stage| shrink::<J>(stage, promise, example))
+    };
+    let mut stopped_by = None;
+    let failures = examples.values_mut().filter(|example| !venue.allows(example.breach.promise));
+    pool::in_order(venue.jobs, failures, shrink_one, |shrunk| {
+        stopped_by = shrunk.err();
+        if stopped_by.is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+    });
+    if venue.is_cancelled() {
+        return None;
+    }
+    stopped_by.map(|fault| Fault { message: format!("shrinking stopped: {fault}"), ..fault })
+}
+
 /// Plays a saved history. It passes only if its promise was tested and kept, and if no step was left out.
-pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
+pub(super) fn repeat<J: Judge>(mut venue: Venue<'_>, instances: &Instances<'_>, saved: &Saved) -> Judged {
     let history: Vec<J::Step> = file::steps(&saved.text).expect("it was parsed before");
-    (stage.progress.focus, stage.progress.is_saved) = (saved.promise, true);
-    stage.excuses.except = saved.promise.filter(|_| saved.bug.is_some());
-    let (mut tally, mut is_whole, mut gap) = (Tally::new::<J>(stage), true, None);
-    for repetition in 0..if stage.address.is_some() { REPETITIONS_BY_ADDRESS } else { 1 } {
-        stage.progress.repetition = repetition;
-        let played = match stage.play::<J>(&history) {
+    if saved.bug.is_some() {
+        venue.excuses.except = saved.promise;
+    }
+    let mut tally = Tally::new::<J>(&venue, saved.promise);
+    let mut is_whole = true;
+    let mut gap = None;
+    for repetition in 0..if venue.live.is_some() { LIVE_REPETITIONS } else { 1 } {
+        let progress = Progress { focus: saved.promise, is_saved: true, repetition, confirms_stall: false };
+        let played = match venue.on_stage(instances, progress, |stage| stage.play::<J>(&history)) {
             Ok(played) => played,
             Err(fault) => {
-                tally.judged.fault = (!stage.cancelled.load(Ordering::Relaxed)).then_some((fault, None));
+                tally.judged.fault = (!venue.is_cancelled()).then_some((fault, None));
                 gap = Some("the run was interrupted".to_owned());
                 break;
             }
         };
-        is_whole = tally.add::<J>(&history_name(0, 0), &history, &played, stage);
-        gap = gap.or_else(|| match (played.skipped.first(), played.breaches.keys().next(), &played.end) {
-            (Some(what), ..) => Some(format!("the target skipped {what}, so the run proves no repair")),
-            (_, Some(other), End::Early | End::Stalled(false)) if !stage.allows(other) || saved.promise.is_some() => {
-                Some(format!("{other} is broken before the history ends"))
-            }
-            _ => None,
-        });
-        gap = gap.or_else(|| played.left_out.map(|promise| format!("allowing {promise} leaves out one of its steps")));
-        if !is_whole || tally.examples.keys().any(|promise| !stage.allows(promise)) {
+        is_whole = tally.add::<J>(&history_name(0, 0), &history, &played, &venue);
+        gap = gap.or_else(|| gap_in(&played, saved, &venue));
+        if !is_whole || tally.examples.keys().any(|promise| !venue.allows(promise)) {
             break;
         }
     }
@@ -212,4 +233,18 @@ pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
     }
     judged.gap = judged.gap.or(gap);
     Judged { file: Some(saved.path.display().to_string()), ..judged }
+}
+
+/// The reason why this play of a saved history proves no repair.
+fn gap_in(played: &Observed, saved: &Saved, venue: &Venue<'_>) -> Option<String> {
+    if let Some(what) = played.skipped.first() {
+        return Some(format!("the target skipped {what}, so the run proves no repair"));
+    }
+    if let Some(other) = played.breaches.keys().next()
+        && matches!(played.end, End::Early | End::Stalled(false))
+        && (!venue.allows(other) || saved.promise.is_some())
+    {
+        return Some(format!("{other} is broken before the history ends"));
+    }
+    played.left_out.map(|promise| format!("allowing {promise} leaves out one of its steps"))
 }

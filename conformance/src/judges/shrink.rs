@@ -12,14 +12,13 @@ pub(super) fn shrink<J: Judge>(
     example: &mut Example<J::Step>,
 ) -> Result<(), Fault> {
     let (mut history, mut breach) = (example.history.clone(), example.breach.clone());
-    stage.progress.focus = Some(promise);
     let shrunk = minimize(&mut history, &mut breach, |steps| attempt::<J>(stage, promise, example, steps));
     // The attempts got little time, so a stall in one of them may only have been a slow response.
-    if promise == CONVERGES && stage.address.is_some() && stage.progress.has_stalled {
+    if promise == CONVERGES && stage.venue.live.is_some() && stage.venue.has_stalled() {
         shrunk.clone()?;
-        stage.progress.has_stalled = false;
+        stage.progress.confirms_stall = true;
         let is_confirmed = stage.play::<J>(&history)?.breaches.contains_key(promise);
-        stage.progress.has_stalled = true;
+        stage.progress.confirms_stall = false;
         if !is_confirmed {
             return Ok(());
         }
@@ -42,7 +41,7 @@ fn attempt<J: Judge>(
 ) -> Result<Option<Breach>, Fault> {
     let mut played = stage.play::<J>(steps)?;
     let is_as_new = |it: &Breach| example.breach.is_listed || !it.is_listed;
-    let is_fit = !example.is_test || J::tests(promise, steps, &played, stage);
+    let is_fit = !example.is_test || J::tests(promise, steps, &played, stage.venue);
     Ok(played
         .breaches
         .remove(promise)

@@ -4,11 +4,13 @@
 //! |---|---|
 //! | the result of a play, which nothing changes after its judge has returned it | `reason`, `harms`, `cause`, `verdict`, `abridge`, `result` |
 //! | one play of one trace | `relay`, `replayer`, `recording`, `bugs`, `design`, `document` |
-//! | the responses that are acceptable in a trace | `compatibility`, `standard`, `regression` |
+//! | the responses that are acceptable in a trace | `attempts`, `compatibility`, `fixes`, `accepted`, `regression` |
 //! | what the results show of a bug or a variant | `forms`, `observed`, `presence`, `attribution`, `fingerprint` |
-//! | a run of many traces | `selection`, `runner`, `expectations`, `smoke` |
+//! | a run of many traces | `selection`, `expectations` |
 
 mod abridge;
+pub(crate) mod accepted;
+pub(crate) mod attempts;
 pub(crate) mod attribution;
 pub(crate) mod bugs;
 pub(crate) mod cause;
@@ -17,6 +19,7 @@ pub(crate) mod design;
 pub(crate) mod document;
 pub(crate) mod expectations;
 pub(crate) mod fingerprint;
+mod fixes;
 mod forms;
 pub(crate) mod harms;
 pub(crate) mod observed;
@@ -28,9 +31,6 @@ pub(crate) mod regression;
 pub(crate) mod relay;
 pub(crate) mod replayer;
 pub(crate) mod result;
-pub(crate) mod runner;
 pub(crate) mod second_plays;
 pub(crate) mod selection;
-pub(crate) mod smoke;
-pub(crate) mod standard;
 pub(crate) mod verdict;

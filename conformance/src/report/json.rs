@@ -18,7 +18,7 @@ use crate::replay::result::{Source, Totals, TraceResult};
 use crate::replay::verdict::{Counts, PastStep, Verdict};
 use crate::targets::{FaultKind, Hello, Place};
 
-/// The JSON report of `fencepost-conformance test`, `replay` and `serve`.
+/// The JSON report of `fencepost-conformance test`, `replay`, `serve` and `fuzz`.
 #[derive(Serialize, JsonSchema)]
 struct Report<'a> {
     // A `Value` sorts its keys, so that two reports can be compared line by line.
@@ -266,16 +266,20 @@ fn verdict(verdict: &Verdict) -> &'static str {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use std::path::Path;
 
     use schemars::generate::SchemaSettings;
 
     #[test]
     fn the_schema_of_reports_is_current() {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema/report.json");
+        assert_schema_is_current::<super::Report<'_>>("report.json");
+    }
+
+    pub(crate) fn assert_schema_is_current<T: schemars::JsonSchema>(file: &str) {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema").join(file);
         let generator = SchemaSettings::draft2020_12().for_serialize().into_generator();
-        let schema = format!("{:#}\n", generator.into_root_schema_for::<super::Report<'_>>().as_value());
+        let schema = format!("{:#}\n", generator.into_root_schema_for::<T>().as_value());
         if std::env::var_os("FENCEPOST_BLESS").is_some() {
             std::fs::write(&path, &schema).unwrap();
         }

@@ -27,7 +27,7 @@ use crate::exit::Exit;
 const COMPACTION: &str = "compaction-hides-divergence";
 const LOG_START: &str = "log-start-hides-divergence";
 
-#[derive(Debug, Default, Serialize)]
+#[derive(Debug, Default, Serialize, schemars::JsonSchema)]
 pub(crate) struct Comparison {
     replicas: [String; 2],
     /// Records that are the same in both replicas.
@@ -42,7 +42,7 @@ pub(crate) struct Comparison {
     before_epochs: Vec<Range<i64>>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, schemars::JsonSchema)]
 struct Divergence {
     offset: i64,
     text: String,
@@ -95,6 +95,10 @@ fn check_topic_ids(paths: [&Path; 2]) -> Result<(), String> {
 }
 
 impl Comparison {
+    pub(super) fn has_divergence(&self) -> bool {
+        self.divergence.is_some()
+    }
+
     /// False for two empty replicas, and if the comparison ended before the first record.
     pub(crate) fn compared_anything(&self) -> bool {
         self.equal > 0 || self.divergence.is_some()

@@ -5,10 +5,10 @@ use std::fmt::{self, Write};
 use std::path::PathBuf;
 
 use fencepost_fixtures::program::{counted, printable};
-use serde_json::{Value, json};
 
 use super::VerifyError;
 use super::problems::{Advice, Check, Problems};
+use super::report::{CheckResult, Inspected, Verdict, name_of};
 use crate::exit::Exit;
 use crate::report::printable_path;
 
@@ -18,7 +18,7 @@ const INDENT: &str = "            ";
 pub(crate) const NEVER_CHECKED: &str = "Not checked: producer snapshots, and segments before the first local one.";
 
 /// The amount of data that was read.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
 pub(super) struct Counts {
     /// The number of segments.
     pub(super) segments: u64,
@@ -76,30 +76,31 @@ impl Inspection {
         is_clean.then(|| format!("{}: no findings{remark}\n", printable_path(&self.directory)))
     }
 
-    pub(crate) fn json(&self) -> Value {
-        let checks = Check::all().map(|check| {
-            let (count, unchecked) = (self.problems.count(check), self.problems.unchecked(check));
-            let verdict = verdict(&self.problems, check).to_lowercase();
-            json!({ "rule": check, "verdict": verdict, "found": count, "not_checked": unchecked })
+    pub(crate) fn report(&self) -> Inspected {
+        let checks = Check::all().map(|rule| CheckResult {
+            rule,
+            verdict: verdict(&self.problems, rule),
+            found: self.problems.count(rule),
+            not_checked: self.problems.unchecked(rule).iter().map(ToString::to_string).collect(),
         });
-        // JSON cannot hold a path that is not UTF-8.
         let mut findings = self.problems.kept.clone();
         for problem in &mut findings {
-            problem.file = problem.file.to_string_lossy().into_owned().into();
+            problem.file = name_of(&problem.file).into();
         }
-        json!({
-            "directory": self.directory.to_string_lossy(),
-            "first_dirty": self.first_dirty,
-            "high_watermark": self.high_watermark,
-            "log_end": self.log_end,
-            "first_open": self.first_open,
-            "unfinished": self.unfinished.iter().map(|path| path.to_string_lossy()).collect::<Value>(),
-            "counts": self.counts,
-            "findings": findings,
-            "checks": checks.collect::<Value>(),
-            "log_start": self.log_start,
-            "errors": self.errors.iter().map(ToString::to_string).collect::<Value>(),
-        })
+        Inspected {
+            directory: name_of(&self.directory),
+            first_dirty: self.first_dirty,
+            high_watermark: self.high_watermark,
+            log_start: self.log_start,
+            log_end: self.log_end,
+            first_open: self.first_open,
+            unfinished: self.unfinished.iter().map(|path| name_of(path)).collect(),
+            counts: self.counts,
+            findings,
+            checks: checks.collect(),
+            errors: self.errors.iter().map(ToString::to_string).collect(),
+            comparison: None,
+        }
     }
 }
 
@@ -146,12 +147,12 @@ fn write_facts(out: &mut dyn Write, inspection: &Inspection) -> fmt::Result {
     Ok(())
 }
 
-fn verdict(problems: &Problems, check: Check) -> &'static str {
+fn verdict(problems: &Problems, check: Check) -> Verdict {
     match problems.count(check) {
-        0 if problems.unchecked(check).is_empty() => "holds",
-        0 => "not checked",
-        _ if check.is_fault() => "VIOLATED",
-        _ => "warning",
+        0 if problems.unchecked(check).is_empty() => Verdict::Holds,
+        0 => Verdict::NotChecked,
+        _ if check.is_fault() => Verdict::Violated,
+        _ => Verdict::Warning,
     }
 }
 

@@ -10,7 +10,7 @@ use strum::VariantArray;
 const KEPT: u64 = 1000;
 
 /// A check of `verify-log`, in the order of the report. The ids are those of the compaction properties and findings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, schemars::JsonSchema, VariantArray)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Check {
     Missing,
@@ -106,13 +106,13 @@ pub(super) const TORN_WRITE: Advice = Advice {
     action: "Start the broker. After an unclean shutdown it truncates the log here.",
 };
 
-#[derive(Clone, Copy, Debug, Serialize, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Serialize, schemars::JsonSchema, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Advice {
     pub(super) impact: &'static str,
     pub(super) action: &'static str,
 }
 
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, schemars::JsonSchema)]
 pub(super) struct Problem {
     #[serde(rename = "rule")]
     pub(super) check: Check,

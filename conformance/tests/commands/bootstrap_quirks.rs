@@ -119,6 +119,35 @@ fn a_transient_error_restarts_the_trace() {
 }
 
 #[test]
+fn a_response_may_end_in_a_part_of_a_batch() {
+    let test = Test::new();
+    test.broker.state().cuts_batches = true;
+    assert_contains(&test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} {MOVE_LEADER}"), 0), "3 passed");
+}
+
+#[test]
+fn a_closed_connection_leads_to_no_older_greeting() {
+    let test = Test::injecting(ApiKey::ApiVersions, Injected::Disconnect, 1);
+    assert_contains(&test.replay(COMPACTION, 0), "1 passed");
+    let greetings = test.broker.state().greetings.clone();
+    assert!(greetings[0] > 0 && greetings[1] == greetings[0], "{greetings:?}");
+}
+
+#[test]
+fn a_run_goes_on_and_cleans_up_if_its_first_address_goes_away() {
+    for requests in [0, 3, 5] {
+        let test = Test::new();
+        let addresses = format!("{},{}", test.broker.add_gateway(requests), test.broker.address);
+        let line =
+            format!("fencepost-conformance replay --bootstrap {addresses} {COMPACTION} {VALIDATION} {MOVE_LEADER}");
+        assert_contains(&test.sandbox.run(&line, 0), "2 passed");
+        let state = test.broker.state();
+        assert_eq!(state.gateway.as_ref().unwrap().requests_left, 0);
+        assert!(state.topics.is_empty(), "{:?}", state.topics.keys());
+    }
+}
+
+#[test]
 fn an_error_that_persists_fails_with_the_brokers_message() {
     let test = Test::injecting(ApiKey::Produce, Injected::Error(ResponseError::KafkaStorageError), usize::MAX);
     assert_contains(&test.replay(COMPACTION, 1), "the error is from Produce v8: the disk is full");

@@ -66,7 +66,7 @@ fn usage_errors_exit_with_2() {
     for arguments in [
         "replay no/such/file.yaml",
         "replay --variant kafka-9",
-        "replay --target \"'unclosed\"",
+        "replay my-trace.yaml --target \"'unclosed\"",
         "replay my-trace.yaml --target /there/is/no/such/driver",
         "replay --jobs 0",
         "replay --step-timeout -1",

@@ -3,12 +3,13 @@
 
 use serde_json::Value;
 
-use crate::sandbox::{Sandbox, TRACE};
+use crate::sandbox::{PASSING, Sandbox, TRACE, assert_contains};
 use crate::test_command::{COORDINATOR, with_mistake};
 
 const KEPT: &str = "promise: stored\nsteps:\n- join: a\n";
 const BROKEN: &str = "promise: owner-accepted\nsteps:\n- join: a\n- join: b\n";
 const STALE_LIST: &str = "- {trace: fencing/late-commit-after-second-revocation, step: 1, message: m, reason: r}\n";
+const CONTROL: &str = include_str!("../../../fixtures/written/consumer/fetch/position-inside-a-batch.yaml");
 const SCENARIO: &str = "id: group/mine\ntitle: Mine\nsteps:\n- restart\n";
 
 struct Row {
@@ -19,7 +20,7 @@ struct Row {
     exit: i32,
 }
 
-const TABLE: [Row; 8] = [
+const TABLE: [Row; 14] = [
     Row { command: "replay DIR FLAGS", input: TRACE, exit: 0 },
     Row { command: "replay DIR FLAGS --variant assignment-epoch-owned", input: TRACE, exit: 1 },
     Row { command: "replay DIR FLAGS", input: "schema: 1\n", exit: 2 },
@@ -28,6 +29,16 @@ const TABLE: [Row; 8] = [
     Row { command: "test DIR FLAGS --saved-only --target 'python3 wrong.py' --out new/out", input: BROKEN, exit: 1 },
     Row { command: "test DIR FLAGS --saved-only --target 'python3 wrong.py'", input: "steps: [nothing]\n", exit: 2 },
     Row { command: "serve --group DIR FLAGS -- ./no-such-client", input: SCENARIO, exit: 2 },
+    Row { command: "serve DIR FLAGS -- python3 consumer.py", input: CONTROL, exit: 0 },
+    Row { command: "serve DIR FLAGS -- python3 consumer.py repeat", input: CONTROL, exit: 1 },
+    Row { command: "serve DIR FLAGS -- ./no-such-client", input: CONTROL, exit: 2 },
+    Row { command: "fuzz --out DIR FLAGS --protocol fencing --count 1", input: "", exit: 0 },
+    Row {
+        command: "fuzz --out DIR FLAGS --protocol fencing --count 1 --target 'python3 wrong.py'",
+        input: "",
+        exit: 1,
+    },
+    Row { command: "fuzz --out DIR FLAGS --protocol compaction --target 'python3 wrong.py'", input: "", exit: 2 },
 ];
 
 /// Each way to hand `input.yaml` to a command: the folder's name, the script that fills it, and further flags.
@@ -53,10 +64,14 @@ fn last_line(sandbox: &Sandbox, row: &Row, folder: &str, flags: &str) -> String 
 #[test]
 fn every_door_gives_the_same_result_in_every_report() {
     let sandbox = with_mistake(COORDINATOR, ("<= member.epoch:", "== member.epoch:"));
+    sandbox.write("consumer.py", include_str!("../data/naive_consumer.py"));
     for row in &TABLE {
         sandbox.write("input.yaml", row.input);
         let mut results = Vec::new();
         for (folder, fill, flags) in DOORS {
+            if row.command.starts_with("fuzz") && flags.contains("--jobs") {
+                continue;
+            }
             let context = format!("{} after `{fill}` in {folder}, with `{flags}`", row.command);
             sandbox.run(&format!("rm -rf DIR common new && mkdir -p DIR && {fill}").replace("DIR", folder), 0);
             if row.command.contains("--expect") {
@@ -103,4 +118,20 @@ fn a_trace_is_played_once_from_overlapping_arguments_and_from_a_pipe() {
     let test = "fencepost-conformance test --target reference --compatible-with 4.4 --saved-only";
     let piped = sandbox.run(&format!("cat one.yaml | {test} /dev/stdin"), 0);
     assert_eq!(piped.lines().last(), sandbox.run(&format!("{test} one.yaml"), 0).lines().last());
+}
+
+#[test]
+fn a_file_needs_a_result_unless_it_is_a_built_in_trace_wherever_it_lies() {
+    const SKIPPED: &str = "consumer/fetch/position-inside-a-batch";
+    for path in [SKIPPED, "other"] {
+        let sandbox = Sandbox::new();
+        sandbox.run(
+            &format!("mkdir -p mine/consumer/fetch && fencepost-conformance show {PASSING} --format yaml >mine/a.yaml"),
+            0,
+        );
+        sandbox.write(&format!("mine/{path}.yaml"), CONTROL);
+        sandbox.replay("fence", "mine", 0);
+        sandbox.write(&format!("mine/{path}.yaml"), &CONTROL.replace("title: ", "title: Mine. "));
+        assert_contains(&sandbox.replay("fence", "mine", 2), &format!("Nothing in mine/{path}.yaml was compared"));
+    }
 }

@@ -79,6 +79,11 @@ pub(crate) struct State {
     pub(crate) follower_lag: usize,
     /// The API, its lowest affected version, the injected behaviour, and the number of requests that get it.
     pub(crate) injected: Option<(ApiKey, i16, Injected, usize)>,
+    /// Each fetch response ends in the start of the next batch, as Kafka's does at its size limit.
+    pub(crate) cuts_batches: bool,
+    pub(crate) gateway: Option<Gateway>,
+    /// The version of each `ApiVersions` request so far.
+    pub(crate) greetings: Vec<i16>,
     /// The requests so far.
     pub(crate) requests: Vec<ApiKey>,
     /// The number of requests that arrived after their SASL session had ended.
@@ -86,6 +91,14 @@ pub(crate) struct State {
     /// The batches of each topic. Each has one record, and its index is its offset.
     pub(crate) topics: BTreeMap<String, Vec<Batch>>,
     pub(crate) committed: BTreeMap<String, (i64, i32)>,
+}
+
+/// A further address of the broker, which it does not advertise.
+pub(crate) struct Gateway {
+    port: u16,
+    advertised_port: u16,
+    /// After these, it closes every connection.
+    pub(crate) requests_left: usize,
 }
 
 pub(crate) struct Batch {
@@ -107,6 +120,13 @@ impl MockBroker {
 
     pub(crate) fn add_follower(&self) {
         self.state().follower = Some(Self::listen(Arc::clone(&self.state)).address.port().into());
+    }
+
+    pub(crate) fn add_gateway(&self, requests_left: usize) -> SocketAddr {
+        let address = Self::listen(Arc::clone(&self.state)).address;
+        self.state().gateway =
+            Some(Gateway { port: address.port(), advertised_port: self.address.port(), requests_left });
+        address
     }
 
     fn listen(state: Arc<Mutex<State>>) -> Self {
@@ -143,7 +163,14 @@ fn serve(mut stream: TcpStream, state: &Mutex<State>) -> std::io::Result<()> {
         let mut body = Bytes::from(frame);
         let header = RequestHeader::decode(&mut body, api.request_header_version(version)).unwrap();
         let mut state = state.lock().unwrap();
+        let mut port = stream.local_addr()?.port();
+        if let Some(gateway) = state.gateway.as_mut().filter(|gateway| gateway.port == port) {
+            let Some(left) = gateway.requests_left.checked_sub(1) else { return Ok(()) };
+            gateway.requests_left = left;
+            port = gateway.advertised_port;
+        }
         state.requests.push(api);
+        state.greetings.extend((api == ApiKey::ApiVersions).then_some(version));
         state.expired_requests += usize::from(requests_in_session > Some(0));
         requests_in_session =
             if api == ApiKey::SaslAuthenticate { Some(0) } else { requests_in_session.map(|n| n + 1) };
@@ -159,7 +186,7 @@ fn serve(mut stream: TcpStream, state: &Mutex<State>) -> std::io::Result<()> {
             .with_correlation_id(header.correlation_id)
             .encode(&mut response, api.response_header_version(version))
             .unwrap();
-        let exchange = Exchange { body, version, port: stream.local_addr()?.port().into(), injected };
+        let exchange = Exchange { body, version, port: port.into(), injected };
         match injected {
             Some(Injected::Disconnect) => return Ok(()),
             Some(Injected::Garbage) => response.push(0),
@@ -399,7 +426,11 @@ impl State {
             data.error_code = code;
         } else if self.stuck_at != Some(wanted.fetch_offset) || !self.requests.ends_with(&[ApiKey::Fetch; 2]) {
             let next = (usize::try_from(wanted.fetch_offset).unwrap()..log.len()).find(is_kept);
-            data.records = next.map(|index| log[index].bytes.clone().into());
+            data.records = next.map(|index| {
+                let following = log.get(index + 1).filter(|_| self.cuts_batches);
+                let part = following.map_or(&[][..], |batch| &batch.bytes[..batch.bytes.len() / 2]);
+                [&log[index].bytes, part].concat().into()
+            });
         }
         m::FetchResponse::default().with_responses(vec![FetchableTopicResponse::default().with_partitions(vec![data])])
     }

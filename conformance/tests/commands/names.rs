@@ -74,7 +74,7 @@ fn each_printed_command_repeats_its_failure() {
     sandbox.write(copy, &trace.replace("answer: {records: [[", "answer: {records: [[9, 1, other], ["));
     for (arguments, target) in [
         (&*format!("replay {copy}"), ""),
-        ("test --count 2 --out 'saved here'", WRONG),
+        ("test --count 2 --out 'saved here' --json r.json", WRONG),
         ("replay 'replication/convergence/longer/*'", WRONG),
         ("replay KIP-1251", &old),
         (&format!("test {EXPORTED}/fencing --saved-only"), &old),
@@ -91,8 +91,18 @@ fn each_printed_command_repeats_its_failure() {
             assert_contains(&sandbox.run(&command.replace("--target COMMAND", target), 1), headline);
         }
     }
-    let json = sandbox.run(&format!("{TEST} --count 2 {WRONG} --format json"), 1);
-    let json: Value = serde_json::from_str(&json).expect("JSON");
+    let json: Value = serde_json::from_str(&sandbox.read("r.json")).expect("JSON");
     assert_contains(json["conclusion"].as_str().expect("a sentence"), "has the bug that KIP-279 fixed");
     assert_contains(json["causes"][0]["command"].as_str().expect("a command"), "--saved-only --target COMMAND");
+}
+
+#[test]
+fn an_expectation_list_cannot_pass_an_undecided_bug() {
+    let refuses_revoking =
+        ("if partition not in member.granted or", "if partition not in self.share(member) & set(member.granted) or");
+    let sandbox = with_mistake(COORDINATOR, refuses_revoking);
+    let line = format!("{TEST} KIP-1251 --count 3 {WRONG}");
+    assert_contains(&sandbox.run(&line, 1), "KIP-1251 is undecided");
+    let report = sandbox.run(&format!("{line} --expect list.yaml --update-expect"), 2);
+    assert_contains(&report, "The run did not decide KIP-1251.");
 }

@@ -1,14 +1,16 @@
 """A driver for a compacted log that shows responses but no state, and never removes a tombstone.
 
 With the argument `drops-tombstones`, it removes them at once. `drops-values` loses every cleaned record,
-`throws` reports an exception in `clean`, and `idle` skips everything.
+`throws` reports an exception in `clean`, and `idle` skips everything. After a second argument `smoke`, it skips all
+traces but those of the smoke checks.
 """
 
 import json
 import sys
 from typing import Any
 
-MODE = "".join(sys.argv[1:])
+MODE = "".join(sys.argv[1:2])
+PLAYED = ("appended-records-are-read", "latest-value-survives") if "smoke" in sys.argv else ("",)
 HELLO = {"protocol_version": 0, "name": "plain log", "version": "1", "protocols": ["compaction"], "kinds": ["wire"]}
 
 
@@ -41,7 +43,7 @@ def main() -> None:
             return
         if command["cmd"] == "hello":
             response["hello"] = HELLO
-        elif MODE == "idle":
+        elif MODE == "idle" or not command["trace"].endswith(PLAYED):
             response["skipped"] = "idle"
         elif command["cmd"] == "reset":
             log, response["ok"] = Log(), {}

@@ -175,7 +175,7 @@ impl Group<'_> {
         offsets.retain(|partition, _| listed.contains(&partition.name()));
         let is_whole = offsets.len() == commit.partitions.len();
         // A broker may refuse an offset beyond the end of its log.
-        if self.address.is_none() || offset.is_none_or(|chosen| chosen <= number) || is_whole {
+        if self.live.is_none() || offset.is_none_or(|chosen| chosen <= number) || is_whole {
             self.judge(commit, operation, &offsets.keys().copied().collect());
         }
         self.note_accepted(offsets, producer, is_whole)

@@ -13,11 +13,11 @@ use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topic
 use super::members::Member;
 use super::offsets::{Inputs, Offsets};
 use super::{MEMBER_STAYS, OWNER_ACCEPTED, STORED};
-use crate::judges::{Address, End, Excuses, INTERNAL_ERROR, Observed, Stage};
+use crate::judges::{End, Excuses, INTERNAL_ERROR, Observed, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::replayable::Replayable as _;
 use crate::replay::replayer::is_internal_error;
-use crate::targets::{Action, Answered, Fault, FaultKind, Feature, Input, Kind, Place, Ready, Reset, Target};
+use crate::targets::{Action, Answered, Fault, FaultKind, Feature, Input, Kind, Live, Place, Ready, Reset, Target};
 
 /// The reason why a history ends early.
 pub(super) enum Stop {
@@ -52,7 +52,7 @@ pub(super) struct Group<'a> {
     configure: Configure,
     pub(super) features: &'a BTreeSet<Feature>,
     pub(super) excuses: &'a Excuses,
-    pub(super) address: Option<Address>,
+    pub(super) live: Option<Live>,
     /// The promise for which the history is shrunk, or was saved.
     pub(super) focus: Option<&'static str>,
     pub(super) topics: BTreeSet<Topic>,
@@ -79,7 +79,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
     let refused = |why: String| {
         Ok(PlayedGroup { played: Observed { end: End::Refused(why), ..Observed::default() }, ..PlayedGroup::default() })
     };
-    let (hello, patience) = (stage.hello, stage.patience());
+    let (hello, patience) = (stage.venue.hello, stage.patience());
     let Some(mut coordinator) = stage.target.fencing().filter(|_| hello.kinds.contains(&Kind::Wire)) else {
         return refused("it lacks the kind `wire`".to_owned());
     };
@@ -90,7 +90,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
     };
     let (id, topics) = (id.parse().expect("a valid id"), topics_of(history));
     let configure = serde_json::from_value(json!({ "topics": topics })).expect("a valid configuration");
-    let reset = Reset { trace: &id, configure: &configure, settings: stage.settings };
+    let reset = Reset { trace: &id, configure: &configure, settings: stage.venue.settings };
     if let Ready::Skipped(why) = coordinator.reset(&reset)? {
         return refused(why);
     }
@@ -100,8 +100,8 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
         id,
         configure,
         features: &hello.features,
-        excuses: &stage.excuses,
-        address: stage.address,
+        excuses: &stage.venue.excuses,
+        live: stage.venue.live,
         focus: stage.progress.focus,
         patience,
         members: Name::VARIANTS.iter().map(|name| (*name, Member::new(topics.clone()))).collect(),
@@ -112,7 +112,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
         grants: Vec::new(),
         fail_overs: 0,
         steps_begun: 0,
-        allowed: stage.allowed,
+        allowed: stage.venue.allowed,
         commits: Commits::new(sent),
         offsets: Offsets::new(inputs),
         exchanges: Vec::new(),
@@ -126,9 +126,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
         Err(Stop::Over) => End::Early,
         Err(Stop::Stalled) => End::Stalled(is_last),
         // A broker's coordinator may move, and leave the effect of a request unknown.
-        Err(Stop::Fault(fault)) if fault.kind == FaultKind::Died && group.address.is_some() => {
-            End::Dropped(fault.message)
-        }
+        Err(Stop::Fault(fault)) if fault.kind == FaultKind::Died && group.live.is_some() => End::Dropped(fault.message),
         Err(Stop::Fault(fault)) => return Err(fault),
     };
     Ok(group.outcome)
@@ -223,7 +221,7 @@ impl Group<'_> {
     fn is_required(&self, operation: &str) -> bool {
         let needs = |promise| self.allowed.iter().all(|name| name != promise);
         match operation {
-            _ if self.address.is_some() => false,
+            _ if self.live.is_some() => false,
             "heartbeat" | "leave" => true,
             "commit" => needs(OWNER_ACCEPTED),
             "fetch" => needs(STORED),
@@ -246,7 +244,7 @@ impl Group<'_> {
             played.operations += 1;
             let (at, action) = (Place::step(played.operations), Action::Operation(&request));
             let input = Input { trace: &self.id, at, broker: None, action, message: None, observe: false };
-            let locate = |fault: Fault| match self.address {
+            let locate = |fault: Fault| match self.live {
                 Some(_) if fault.kind == FaultKind::Died => fault,
                 address => Fault { message: format!("{}: {fault}", as_sent(&request, address)), ..fault },
             };
@@ -297,7 +295,7 @@ impl Group<'_> {
     ) {
         // Most messages have no offset, so the step tells two alike ones apart.
         let response = format!("{}: {message}", self.steps_begun);
-        let describe = || (message, self.exchanges.iter().map(|exchange| exchange.phrase(self.address)).collect());
+        let describe = || (message, self.exchanges.iter().map(|exchange| exchange.phrase(self.live)).collect());
         if self.outcome.played.breach(promise, harm, bug, &response, self.excuses, describe) {
             self.outcome.commits_before.insert(promise, self.commits.number);
         }
@@ -305,10 +303,10 @@ impl Group<'_> {
 }
 
 /// The request in words, with what a broker gets beyond or instead of the operation.
-fn as_sent(request: &Operation, address: Option<Address>) -> String {
+fn as_sent(request: &Operation, live: Option<Live>) -> String {
     phrases::operation(request)
-        + match (request, address) {
-            (Operation::Heartbeat(it), Some(address)) if it.topics.is_some() && address.sends_pattern => {
+        + match (request, live) {
+            (Operation::Heartbeat(it), Some(live)) if it.topics.is_some() && live.sends_pattern => {
                 ", subscribes to the empty pattern"
             }
             (Operation::Expire(_), Some(_)) => ", sent as a leave request",
@@ -322,12 +320,12 @@ pub(super) fn required<T>(value: Option<T>, operation: &str, field: &str) -> Res
 }
 
 impl Exchange {
-    fn phrase(&self, address: Option<Address>) -> String {
+    fn phrase(&self, live: Option<Live>) -> String {
         let response = match &self.response {
             Ok(answer) if *answer == Answer::default() => String::new(),
             Ok(answer) => format!(" -> {}", phrases::answer(answer)),
             Err(error) => format!(" -> error {}", error.lines().collect::<Vec<_>>().join("; ")),
         };
-        as_sent(&self.request, address) + &response + if self.is_lost { " (the response is lost)" } else { "" }
+        as_sent(&self.request, live) + &response + if self.is_lost { " (the response is lost)" } else { "" }
     }
 }

@@ -163,7 +163,7 @@ impl Group<'_> {
         let Some(other) = assigned.iter().find(|it| known.iter().all(|own| own.name() != **it)) else {
             return known;
         };
-        let has_pattern = self.address.is_some_and(|address| address.sends_pattern);
+        let has_pattern = self.live.is_some_and(|live| live.sends_pattern);
         let advice = if has_pattern { " (--max-version ConsumerGroupHeartbeat=0 sends no pattern)" } else { "" };
         self.breach(
             CONVERGES,
@@ -310,7 +310,7 @@ impl Group<'_> {
                 format!("after {rounds} rounds of heartbeats, {problem}"),
             );
             // A broker would take its whole time for every further stall.
-            if self.address.is_some() { Err(Stop::Stalled) } else { Ok(()) }
+            if self.live.is_some() { Err(Stop::Stalled) } else { Ok(()) }
         })
     }
 

@@ -34,7 +34,7 @@ use self::findings::{REJOIN, SECOND_REVOCATION, SMALLER_SUBSCRIPTION};
 use self::history::Step;
 use self::offsets::Inputs;
 use super::shrink::minimize;
-use super::{End, Example, Judge, Observed, Planned, Stage};
+use super::{End, Example, Judge, Observed, Planned, Stage, Venue};
 use crate::assessment::kips::Criterion;
 use crate::assessment::kips::KIP_1251;
 use crate::assessment::promises::{BugTest, Promise};
@@ -101,7 +101,8 @@ impl Judge for Coordinator {
         }
         // A file does not say with which inputs it has failed, so it must pass with both.
         let constant = play(stage, Inputs::Constant)?;
-        let is_judged = |promise: &&str| stage.progress.focus.is_none_or(|it| it == *promise) && !stage.allows(promise);
+        let is_judged =
+            |promise: &&str| stage.progress.focus.is_none_or(|it| it == *promise) && !stage.venue.allows(promise);
         if matches!(constant.end, End::Refused(_) | End::Dropped(_)) || constant.breaches.keys().any(is_judged) {
             return Ok(constant);
         }
@@ -114,7 +115,7 @@ impl Judge for Coordinator {
         findings::bugs(design)
     }
 
-    fn tests(promise: &str, _: &[Step], played: &Observed, _: &Stage<'_>) -> bool {
+    fn tests(promise: &str, _: &[Step], played: &Observed, _: &Venue<'_>) -> bool {
         played.has(promise)
     }
 

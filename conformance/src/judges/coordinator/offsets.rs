@@ -100,7 +100,7 @@ impl Group<'_> {
             return Offset::plain(chosen.unwrap_or(self.commits.number));
         }
         let index = self.partitions.partition_point(|other| *other < partition);
-        let epochs = match self.address {
+        let epochs = match self.live {
             _ if !self.features.contains(&Feature::LeaderEpochs) => &LEADER_EPOCHS[..1],
             Some(_) => &LEADER_EPOCHS[..2],
             None => &LEADER_EPOCHS,

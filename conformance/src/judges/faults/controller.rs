@@ -48,11 +48,11 @@ pub(super) struct Controller {
 
 impl Controller {
     pub(super) fn new(stage: &Stage<'_>) -> Self {
-        let by_majority = stage.allows(MAJORITY);
+        let by_majority = stage.venue.allows(MAJORITY);
         Self {
-            replicas: Replica::ALL.into_iter().filter(|it| *it != Replica::C || !stage.allows(THIRD)).collect(),
+            replicas: Replica::ALL.into_iter().filter(|it| *it != Replica::C || !stage.venue.allows(THIRD)).collect(),
             by_majority,
-            elects_uncleanly: !by_majority && !stage.allows(COMMITTED),
+            elects_uncleanly: !by_majority && !stage.venue.allows(COMMITTED),
             term: None,
             applied: BTreeMap::new(),
             caught_up: BTreeSet::new(),

@@ -26,12 +26,12 @@ use std::collections::BTreeSet;
 use fencepost_bugs::design::Design;
 
 use self::history::Step;
-use self::play::{PendingBreach, play};
+use self::play::{Outcome, play};
 use super::replicas::Replicas;
 use super::shrink::simplify;
-use super::{Example, Judge, Observed, Planned, Stage};
+use super::{Example, Judge, Observed, Planned, Stage, Venue};
 use crate::assessment::kips::Criterion;
-use crate::assessment::promises::{BugTest, Promise};
+use crate::assessment::promises::{Breach, BugTest, Promise};
 use crate::assessment::situations::{LOST_IN_RESTART, STALE_MESSAGES};
 use crate::fuzz::Workload;
 use crate::targets::{Fault, Feature, Hello};
@@ -98,19 +98,18 @@ impl Judge for Faults {
     }
 
     fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
-        let (mut played, pending) = play(history, stage, false)?;
+        let Outcome { mut played, breaches, before_stale_message } = play(history, stage, false)?;
         // A replica that ignores stale messages does the same without them. So a harm that needs them is KIP-320's.
-        let is_suspect = |breach: &PendingBreach| breach.follows_stale_message;
-        let control = if pending.iter().any(is_suspect) { play(history, stage, true)?.1 } else { Vec::new() };
-        for breach in pending {
-            let is_stale = is_suspect(&breach) && control.is_empty();
-            let PendingBreach { promise, harm, bug, message, lines, .. } = breach;
+        let needs_stale = before_stale_message < breaches.len() && play(history, stage, true)?.breaches.is_empty();
+        for (index, Breach { promise, harm, bug, message, requests, .. }) in breaches.into_iter().enumerate() {
+            let is_stale = needs_stale && index >= before_stale_message;
             let (promise, bug) = if is_stale { (STALE, Some(KIP_320)) } else { (promise, bug) };
             if is_stale {
                 played.count(STALE_HARM);
             }
             let cause = if is_stale { ", after a message from another leader epoch" } else { "" };
-            played.breach(promise, harm, bug, &message, &stage.excuses, || (format!("{message}{cause}"), lines));
+            played
+                .breach(promise, harm, bug, &message, &stage.venue.excuses, || (format!("{message}{cause}"), requests));
         }
         Ok(played)
     }
@@ -119,7 +118,7 @@ impl Judge for Faults {
         Replicas::bugs(design)
     }
 
-    fn tests(promise: &str, _: &[Step], played: &Observed, _: &Stage<'_>) -> bool {
+    fn tests(promise: &str, _: &[Step], played: &Observed, _: &Venue<'_>) -> bool {
         // A history that is played to its end tests every other promise.
         promise != STALE || played.has(STALE)
     }

@@ -15,6 +15,7 @@ use super::history::{Replica, Step};
 use super::network::Network;
 use super::record::{Record, Seen};
 use super::{ACKNOWLEDGED, CONVERGE, READABLE};
+use crate::assessment::promises::Breach;
 use crate::assessment::situations::LOST_IN_RESTART;
 use crate::judges::replicas::LOST_ACK;
 use crate::judges::{End, INTERNAL_ERROR, Observed, Stage};
@@ -33,16 +34,13 @@ pub(super) enum Stop {
     Fault(Fault),
 }
 
-/// A breach whose promise is not final yet, because a stale message may have caused it.
-pub(super) struct PendingBreach {
-    pub(super) promise: &'static str,
-    pub(super) harm: &'static str,
-    pub(super) bug: Option<&'static str>,
-    pub(super) message: String,
-    /// The events until then, the logs, and the messages in flight. Only the first breach of a harm has them.
-    pub(super) lines: Vec<String>,
-    /// True if a replica had received a message of another epoch by then.
-    pub(super) follows_stale_message: bool,
+/// What one play has shown. A breach's promise is not final yet, because a stale message may have caused it.
+pub(super) struct Outcome {
+    pub(super) played: Observed,
+    /// Only the first breach of each harm has its events.
+    pub(super) breaches: Vec<Breach>,
+    /// The number of breaches before a replica received a message of another epoch.
+    pub(super) before_stale_message: usize,
 }
 
 pub(super) struct Play<'a> {
@@ -58,15 +56,12 @@ pub(super) struct Play<'a> {
     /// One line for each thing that has happened.
     pub(super) events: Vec<String>,
     pub(super) played: Observed,
-    pending: Vec<PendingBreach>,
+    breaches: Vec<Breach>,
+    before_stale_message: usize,
 }
 
 /// Plays the history, and then lets the logs converge. With `drops_stale`, no message crosses into another epoch.
-pub(super) fn play(
-    history: &[Step],
-    stage: &mut Stage<'_>,
-    drops_stale: bool,
-) -> Result<(Observed, Vec<PendingBreach>), Fault> {
+pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, drops_stale: bool) -> Result<Outcome, Fault> {
     let entries = history.iter().map(|step| match step {
         Step::Write { records, .. } => usize::from(*records),
         Step::Elect { .. } | Step::Restart(_) | Step::Crash(_) | Step::PowerLoss { .. } => 1,
@@ -80,14 +75,17 @@ pub(super) fn play(
         Configure { convergence_rounds: NonZeroU16::new(rounds.try_into().unwrap_or(u16::MAX)), ..configure };
     let id = "replication/faults/history".parse().expect("a valid id");
     let mut target = stage.target.replication().ok_or_else(|| Fault::broken("the target has no replicas"))?;
-    if let Ready::Skipped(why) = target.reset(&Reset { trace: &id, configure: &configure, settings: stage.settings })? {
-        return Ok((Observed { end: End::Refused(why), ..Observed::default() }, Vec::new()));
+    if let Ready::Skipped(why) =
+        target.reset(&Reset { trace: &id, configure: &configure, settings: stage.venue.settings })?
+    {
+        let played = Observed { end: End::Refused(why), ..Observed::default() };
+        return Ok(Outcome { played, breaches: Vec::new(), before_stale_message: 0 });
     }
     let mut play = Play {
         target,
         id,
         configure,
-        features: &stage.hello.features,
+        features: &stage.venue.hello.features,
         controller,
         network: Network::new(drops_stale),
         record: Record::default(),
@@ -95,7 +93,8 @@ pub(super) fn play(
         written: 0,
         events: Vec::new(),
         played: Observed::default(),
-        pending: Vec::new(),
+        breaches: Vec::new(),
+        before_stale_message: 0,
     };
     let mut steps = history.iter();
     match steps.try_for_each(|step| play.step(step)).and_then(|()| play.end_faults()) {
@@ -103,7 +102,7 @@ pub(super) fn play(
         Err(Stop::Over) => (play.played.end, play.played.unjudged) = (End::Early, steps.len()),
         Err(Stop::Fault(fault)) => return Err(fault),
     }
-    Ok((play.played, play.pending))
+    Ok(Outcome { played: play.played, breaches: play.breaches, before_stale_message: play.before_stale_message })
 }
 
 impl Play<'_> {
@@ -307,10 +306,10 @@ impl Play<'_> {
         bug: Option<&'static str>,
         message: String,
     ) {
-        let is_first = self.pending.iter().all(|earlier| (earlier.harm, earlier.bug) != (harm, bug));
-        let lines = if is_first { self.describe() } else { Vec::new() };
-        let follows_stale_message = self.network.has_delivered_stale;
-        self.pending.push(PendingBreach { promise, harm, bug, message, lines, follows_stale_message });
+        let is_first = self.breaches.iter().all(|earlier| (earlier.harm, earlier.bug) != (harm, bug));
+        let requests = if is_first { self.describe() } else { Vec::new() };
+        self.before_stale_message += usize::from(!self.network.has_delivered_stale);
+        self.breaches.push(Breach { requests, bug, ..Breach::new(promise, harm, message) });
     }
 
     fn describe(&self) -> Vec<String> {

@@ -18,7 +18,7 @@ use self::history::Step;
 use self::partition::Ceiling;
 use self::plan::{Expected, Plan, Request, plan};
 use super::shrink::simplify;
-use super::{End, Example, Judge, Observed, Planned, Stage};
+use super::{End, Example, Judge, Observed, Planned, Stage, Venue};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{BugTest, Promise};
 use crate::assessment::situations::{COMMITTED, LOST_IN_RESTART, RESTARTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
@@ -81,12 +81,14 @@ impl Judge for Replicas {
     }
 
     fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
-        let Plan { configure, requests, left_out } = plan(history, stage);
+        let Plan { configure, requests, left_out } = plan(history, stage.venue);
         let trace = &"replication/convergence/history".parse().expect("a valid id");
-        let shows_watermarks = stage.hello.features.contains(&Feature::HighWatermarks);
+        let shows_watermarks = stage.venue.hello.features.contains(&Feature::HighWatermarks);
         let mut target = stage.target.replication().ok_or_else(|| Fault::broken("the target has no replicas"))?;
         let mut played = Observed { left_out, ..Observed::default() };
-        if let Ready::Skipped(why) = target.reset(&Reset { trace, configure: &configure, settings: stage.settings })? {
+        if let Ready::Skipped(why) =
+            target.reset(&Reset { trace, configure: &configure, settings: stage.venue.settings })?
+        {
             return Ok(Observed { end: End::Refused(why), ..played });
         }
         for (Request { at, operation, expected }, number) in requests.iter().zip(1..) {
@@ -95,7 +97,7 @@ impl Judge for Replicas {
                 Some(_) => (Place::step(number), Some(&name), Action::Operation(operation)),
                 None => (Place::within(0, number), None, Action::Setup(&setup)),
             };
-            let lacking = Replication::operation_lacks(operation, &configure, &stage.hello.features);
+            let lacking = Replication::operation_lacks(operation, &configure, &stage.venue.hello.features);
             let answered = if let Some(feature) = lacking {
                 Answered::Skipped(format!("it lacks the feature `{feature}`"))
             } else {
@@ -120,7 +122,7 @@ impl Judge for Replicas {
             let describe = |harm, difference: &Difference| describe(&requests[..number], harm, difference, &answered);
             let breach = |played: &mut Observed, promise, harm, bug, difference: &Difference| {
                 let response = format!("{number}: {}", difference.got);
-                played.breach(promise, harm, bug, &response, &stage.excuses, || describe(harm, difference));
+                played.breach(promise, harm, bug, &response, &stage.venue.excuses, || describe(harm, difference));
             };
             if let Some((promise, harm, difference)) = wrong {
                 if promise == COMMON && expected.as_ref().is_some_and(|it| is_lost_in_restart(it, &answered)) {
@@ -169,8 +171,8 @@ impl Judge for Replicas {
         fixes().iter().filter(|fix| fix.name == LOST_ACK && !design.has(fix)).map(|fix| fix.name).collect()
     }
 
-    fn tests(promise: &str, history: &[Step], _: &Observed, stage: &Stage<'_>) -> bool {
-        let mut judged = plan(history, stage).requests.into_iter().filter_map(|request| request.expected);
+    fn tests(promise: &str, history: &[Step], _: &Observed, venue: &Venue<'_>) -> bool {
+        let mut judged = plan(history, venue).requests.into_iter().filter_map(|request| request.expected);
         judged.any(|expected| promise == WATERMARK || expected.tests.contains(&promise))
     }
 

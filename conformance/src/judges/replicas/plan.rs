@@ -9,7 +9,7 @@ use serde_json::json;
 use super::history::{Replica, Step};
 use super::partition::{Ceiling, Partition};
 use super::{CATCHES_UP, COMMITTED, COMMON, DIVERGENT, MAJORITY, RESTARTED, THIRD, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
-use crate::judges::Stage;
+use crate::judges::Venue;
 use crate::protocols::replication::watermarks::common_end;
 
 /// The requests that a follower may send, besides two for each record and each election of the history.
@@ -46,11 +46,11 @@ pub(super) struct Plan {
     pub(super) left_out: Option<&'static str>,
 }
 
-pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> Plan {
+pub(super) fn plan(history: &[Step], venue: &Venue<'_>) -> Plan {
     let (mut partition, mut requests, mut left_out) = (Partition::default(), Vec::new(), None);
-    let by_majority = stage.allows(MAJORITY);
+    let by_majority = venue.allows(MAJORITY);
     for step in history {
-        let allowed = allowed(step, &partition, stage);
+        let allowed = allowed(step, &partition, venue);
         left_out = left_out.or(allowed);
         if allowed.is_none() {
             requests.extend(requests_of(step, &mut partition, by_majority).into_iter().flatten());
@@ -68,18 +68,18 @@ pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> Plan {
 }
 
 /// A design that never meets a situation may crash in it, so `--allow` leaves out the step that leads there.
-fn allowed(step: &Step, partition: &Partition, stage: &Stage<'_>) -> Option<&'static str> {
+fn allowed(step: &Step, partition: &Partition, venue: &Venue<'_>) -> Option<&'static str> {
     match *step {
         Step::Elect { leader: Replica::C, .. }
         | Step::Follow(Replica::C)
         | Step::Restart(Replica::C)
         | Step::Crash(Replica::C)
-            if stage.allows(THIRD) =>
+            if venue.allows(THIRD) =>
         {
             Some(THIRD)
         }
-        Step::Elect { leader, .. } if stage.allows(MAJORITY) && partition.is_in_minority(leader) => Some(MAJORITY),
-        Step::Elect { leader, .. } if stage.allows(COMMITTED) && !partition.may_be_in_sync(leader) => Some(COMMITTED),
+        Step::Elect { leader, .. } if venue.allows(MAJORITY) && partition.is_in_minority(leader) => Some(MAJORITY),
+        Step::Elect { leader, .. } if venue.allows(COMMITTED) && !partition.may_be_in_sync(leader) => Some(COMMITTED),
         _ => None,
     }
 }

@@ -22,7 +22,7 @@ mod traps;
 mod waste;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
@@ -37,7 +37,7 @@ use super::clock::Moment;
 use super::player::lock;
 use super::server::Server;
 use super::verdict::Judgement;
-use super::{Options, Served, listen};
+use super::{Options, Served, listen, play_all};
 use crate::protocols::panics::contain;
 use crate::protocols::replayable::Difference;
 use crate::replay::cause::Mismatch;
@@ -56,8 +56,6 @@ const SECOND_MEMBER_TIME: Duration = Duration::from_secs(4);
 pub(crate) struct Plan {
     /// The number of plays per scenario.
     pub(crate) repeat: usize,
-    /// The number of scenarios that run at once.
-    pub(crate) jobs: usize,
     /// Accepts a release without a commit, and a commit that falls.
     pub(crate) allows_repeats: bool,
     /// False if the program never seeks, so that a repeat below its own commit fails.
@@ -90,48 +88,32 @@ pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_
     let planned = |scenario: &Scenario| {
         TraceResult::new(&scenario.id, &scenario.title, Protocol::Fencing, Source::Trace, Replay::default())
     };
-    let served = Mutex::new(Served::new(Protocol::Fencing, scenarios.iter().map(planned).collect()));
-    let (next, is_hopeless, habits) = (AtomicUsize::new(0), AtomicBool::new(false), Habits::default());
+    let mut served = Served::new(Protocol::Fencing, scenarios.iter().map(planned).collect());
+    let habits = Habits::default();
     // The scenarios whose failure a seek would explain.
-    let doubtful = Mutex::new(Vec::new());
+    let doubtful = Mutex::new(BTreeSet::new());
     let wasted = Mutex::new(BTreeMap::new());
     let play_scenario = |index: usize| {
         let (scenario, begin) = (&scenarios[index], Instant::now());
         let (judgement, may_be_a_seek, waste) = judge(scenario, plan, || play(scenario, options, plan, &habits));
         lock(&wasted).insert(index, waste);
         lock(&doubtful).extend(may_be_a_seek.then_some(index));
-        lock(&served).record(index, judgement, begin.elapsed(), options)
+        (index, judgement, begin.elapsed())
     };
-    let play_next = || {
-        let index = next.fetch_add(1, Ordering::Relaxed);
-        if index >= scenarios.len() || is_hopeless.load(Ordering::Relaxed) {
-            return false;
-        }
-        let goes_on = play_scenario(index);
-        is_hopeless.fetch_or(!goes_on, Ordering::Relaxed);
+    let play_and_count = |index| {
+        let played = play_scenario(index);
         on_played();
-        goes_on
+        played
     };
-    // The first scenario runs alone. It shows whether the program works at all, and which protocol it uses.
-    if play_next() {
-        std::thread::scope(|scope| {
-            for _ in 0..plan.jobs {
-                scope.spawn(|| while play_next() {});
-            }
-        });
-    }
+    let mut record = |(index, judgement, elapsed)| served.record(index, judgement, elapsed, options);
+    let is_whole = play_all(scenarios.len(), options, play_and_count, &mut record);
     // A verdict must not depend on which play showed the first seek.
-    if habits.seeks.load(Ordering::Relaxed) && !is_hopeless.load(Ordering::Relaxed) {
-        let again = std::mem::take(&mut *lock(&doubtful));
-        for index in again {
-            if !play_scenario(index) {
-                break;
-            }
-        }
+    if is_whole && habits.seeks.load(Ordering::Relaxed) {
+        let again = Vec::from_iter(std::mem::take(&mut *lock(&doubtful)));
+        play_all(again.len(), options, |position| play_scenario(again[position]), record);
     }
-    let mut served = served.into_inner().expect("no thread has panicked").finish(options);
     served.notes.extend(lock(&wasted).values().fold(Waste::default(), |sum, waste| sum + *waste).totals());
-    served
+    served.finish(options)
 }
 
 fn skip_for(scenario: &Scenario, client: Option<GroupProtocol>) -> Option<End> {

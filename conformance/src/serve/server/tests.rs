@@ -9,13 +9,13 @@ use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListO
 use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
 use kafka_protocol::messages::*;
-use kafka_protocol::protocol::Request;
+use kafka_protocol::protocol::{Decodable as _, Request};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 
 use super::*;
-use crate::serve::coordinator::TOPIC;
+use crate::serve::coordinator::{GROUP, TOPIC, TOPIC_ID};
 
 fn server() -> Server {
     let script = crate::serve::tests::script("s20/truncation-is-seen").unwrap();
@@ -172,4 +172,32 @@ fn a_fetch_session_leaves_out_a_partition_without_news() {
         sessions::fetch(&node, &next).error_code,
         kafka_protocol::ResponseError::InvalidFetchSessionEpoch.code()
     );
+}
+
+/// Kafka 4.4's consumer prefers version 10 of both requests, in which a topic has only its id.
+#[test]
+fn an_offset_is_committed_and_fetched_by_its_topics_id() {
+    use kafka_protocol::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
+
+    fn exchange<R: Request>(server: &Server, request: &R) -> R::Response {
+        let sent = codec::encode_request(request, 10, 1).unwrap();
+        let response = apis::respond(&server.shared, 0, sent.slice(4..)).unwrap();
+        let mut body = Bytes::copy_from_slice(&response[4..]);
+        ResponseHeader::decode(&mut body, 1).unwrap();
+        R::Response::decode(&mut body, 10).unwrap()
+    }
+
+    let server = server();
+    let id = uuid::Uuid::from_bytes(TOPIC_ID.0);
+    let partition = OffsetCommitRequestPartition::default().with_committed_offset(2);
+    let topic = OffsetCommitRequestTopic::default().with_topic_id(id).with_partitions(vec![partition]);
+    let commit = OffsetCommitRequest::default().with_group_id(GroupId(GROUP.into())).with_topics(vec![topic]);
+    let committed = exchange(&server, &commit).topics.remove(0);
+    assert_eq!((committed.topic_id, committed.partitions[0].error_code), (id, 0));
+
+    let topic = OffsetFetchRequestTopics::default().with_topic_id(id).with_partition_indexes(vec![0]);
+    let group = OffsetFetchRequestGroup::default().with_group_id(GroupId(GROUP.into())).with_topics(Some(vec![topic]));
+    let fetched =
+        exchange(&server, &OffsetFetchRequest::default().with_groups(vec![group])).groups.remove(0).topics.remove(0);
+    assert_eq!((fetched.topic_id, fetched.partitions[0].committed_offset), (id, 2));
 }

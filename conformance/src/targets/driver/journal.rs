@@ -1,6 +1,7 @@
 //! What all processes of one driver have done in a run: the lines that they got, the operations that they skipped, and
 //! the evidence that they still worked at their end.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, Write as _};
 use std::sync::{Mutex, OnceLock};
@@ -9,7 +10,6 @@ use serde_json::Value;
 
 use crate::sync::lock;
 use crate::targets::Fault;
-use crate::targets::implementation::Account;
 
 /// The first line of every conversation, and so of every transcript.
 pub(crate) const HELLO: &str = r#"{"cmd":"hello","protocol_version":0}"#;
@@ -19,7 +19,8 @@ pub(crate) struct Journal {
     transcript: Option<Mutex<File>>,
     /// The commands of the first test up to its first step, which has succeeded.
     pub(super) control: OnceLock<Vec<String>>,
-    account: Mutex<Account>,
+    skipped: Mutex<BTreeSet<String>>,
+    fault: OnceLock<Fault>,
 }
 
 impl Journal {
@@ -39,16 +40,22 @@ impl Journal {
 
     pub(super) fn note_skipped(&self, command: &str) {
         let command: Value = serde_json::from_str(command).expect("a command is JSON");
-        lock(&self.account).skipped.insert(operation_of(&command).to_owned());
+        lock(&self.skipped).insert(operation_of(&command).to_owned());
     }
 
     /// Keeps the first fault, because every later process is likely to repeat it.
     pub(super) fn note_fault(&self, fault: Fault) {
-        lock(&self.account).fault.get_or_insert(fault);
+        self.fault.get_or_init(|| fault);
     }
 
-    pub(super) fn account(&self) -> Account {
-        lock(&self.account).clone()
+    /// The names of the operations that the driver has skipped.
+    pub(crate) fn skipped(&self) -> BTreeSet<String> {
+        lock(&self.skipped).clone()
+    }
+
+    /// The reason why the driver's results cannot be trusted.
+    pub(crate) fn fault(&self) -> Option<Fault> {
+        self.fault.get().cloned()
     }
 }
 
@@ -62,8 +69,6 @@ fn operation_of(command: &Value) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
 
     #[test]
@@ -74,6 +79,6 @@ mod tests {
         journal.note_skipped(r#"{"cmd":"step","do":{"clock_ms":5}}"#);
         journal.note_skipped(r#"{"cmd":"step","given":{},"call":{"validate_commit":{}}}"#);
         let names = ["clock_ms", "crash", "reset", "validate_commit"].map(str::to_owned);
-        assert_eq!(journal.account().skipped, BTreeSet::from(names));
+        assert_eq!(journal.skipped(), BTreeSet::from(names));
     }
 }

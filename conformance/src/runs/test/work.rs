@@ -8,13 +8,13 @@ use fencepost_fixtures::{Document, TraceId};
 use super::plan::{Plan, history_test};
 use crate::assessment::Requirements;
 use crate::assessment::promises::BugTest;
-use crate::commands::judge::Judge;
 use crate::fuzz::is_saved_by_test;
+use crate::judges::traces::TraceJudge;
+use crate::replay::accepted::Accepted;
 use crate::replay::attribution::Controls;
 use crate::replay::bugs::{bugs_of, names_bugs, protocol_of, records_a_bug, tested_by, traces_of};
 use crate::replay::design::Choice;
 use crate::replay::observed::View;
-use crate::replay::standard::Standard;
 
 /// The tests of one bug that a whole run would also use on this target.
 pub(super) struct Route {
@@ -39,8 +39,10 @@ impl Route {
 #[derive(Default)]
 pub(super) struct Work {
     pub(super) traces: Vec<Document>,
-    /// The traces that need another standard than the run's.
-    pub(super) standards: BTreeMap<TraceId, Standard>,
+    /// The traces that accept other designs than the run does.
+    pub(super) accepted: BTreeMap<TraceId, Accepted>,
+    /// The sequences that `test` has saved, each with the design under which it judges a new one.
+    pub(super) sequences: BTreeMap<TraceId, String>,
     /// See [`Request::bugs`](crate::assessment::kips::Request::bugs).
     pub(super) bugs: BTreeMap<&'static str, bool>,
     pub(super) routes: Vec<Route>,
@@ -71,12 +73,12 @@ impl Work {
         name: &str,
         traces: &[Document],
         plan: &Plan<'_>,
-        judge: &Judge<'_>,
+        judge: &TraceJudge<'_>,
     ) -> Vec<TraceId> {
         let (fixes, before) = (bugs_of(name), self.traces.len());
         let routes: Vec<_> = fixes.iter().filter_map(|fix| Route::of(fix, plan, judge.view(&plan.hello))).collect();
         // One KIP can have bugs in two protocols, and a driver may have only one.
-        let can_have = |fix: &&&Bug| judge.cluster.is_some() || plan.hello.protocols.contains(&protocol_of(fix));
+        let can_have = |fix: &&&Bug| !plan.abilities.is_driven || plan.hello.protocols.contains(&protocol_of(fix));
         let needs_all = routes.is_empty() || routes.len() < fixes.iter().filter(can_have).count();
         for route in routes {
             self.follow(route);
@@ -85,16 +87,16 @@ impl Work {
             self.bugs.entry(fix.name).or_insert(true);
         }
         if needs_all {
-            let implied = || Standard::of(name, &Vec::from_iter(traces), &Choice::new(None, &[]), false);
-            let standard = judge.release.map(Standard::Release).or_else(|| names_bugs(name).then(implied));
-            let is_twins = matches!(standard, Some(Standard::Twins));
+            let implied = || Accepted::implied_by(name, &Vec::from_iter(traces), &Choice::new(None, &[]), false);
+            let accepted = judge.release.map(Accepted::compatible_with).or_else(|| names_bugs(name).then(implied));
+            let is_twins = accepted.as_ref().is_some_and(|it| it.wants_only_twins);
             let is_routed = self.traces.len();
             self.add(traces.iter().filter(|trace| !(is_twins && records_a_bug(trace))).cloned());
-            if let Some(standard) = standard {
-                self.standards
-                    .extend(self.traces[is_routed..].iter().map(|it| (it.header().id.clone(), standard.clone())));
+            if let Some(accepted) = accepted {
+                self.accepted
+                    .extend(self.traces[is_routed..].iter().map(|it| (it.header().id.clone(), accepted.clone())));
                 for fix in &fixes {
-                    self.bugs.entry(fix.name).or_insert(standard.records_again());
+                    self.bugs.entry(fix.name).or_insert(accepted.records_again());
                 }
             }
         }
@@ -107,7 +109,7 @@ impl Work {
         &mut self,
         mut files: Vec<Document>,
         plan: &Plan<'_>,
-        judge: &Judge<'_>,
+        judge: &TraceJudge<'_>,
         requirements: &mut Requirements,
     ) -> Vec<TraceId> {
         let pairs = of_other_protocol(&files, plan);
@@ -115,11 +117,14 @@ impl Work {
         files.retain(|trace| !is_left_out(&trace.header().id));
         requirements.files.retain(|_, ids| !ids.iter().all(is_left_out));
         for header in files.iter().map(Document::header) {
-            let is_sequence = judge.cluster.is_none() && is_saved_by_test(header);
-            let design = plan.design_of_sequences(header.protocol).ok().filter(|_| is_sequence);
-            let standard =
-                design.map(|design| Standard::Sequence(design.name)).or(judge.release.map(Standard::Release));
-            self.standards.insert(header.id.clone(), standard.unwrap_or(Standard::Written));
+            if plan.abilities.is_driven
+                && is_saved_by_test(header)
+                && let Ok(design) = plan.design_of_sequences(header.protocol)
+            {
+                self.sequences.insert(header.id.clone(), design.name);
+            }
+            let accepted = judge.release.map_or_else(Accepted::as_written, Accepted::compatible_with);
+            self.accepted.insert(header.id.clone(), accepted);
             self.files.push(header.id.clone());
         }
         self.add(files);

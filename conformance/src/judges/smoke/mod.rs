@@ -15,23 +15,27 @@ use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::{Protocol, TraceId};
 
 use crate::protocols::fencing::phrases;
-use crate::targets::implementation::{Implementation, Launcher};
+use crate::replay::harms::{ANY_HISTORY, Harms};
+use crate::replay::result::{Source, TraceResult};
+use crate::replay::verdict::{Failure, Verdict, without_numbers};
+use crate::subjects::Subject;
+use crate::targets::implementation::Implementation;
 use crate::targets::{
-    Action, Answered, Decision, Fault, Feature, Hello, Input, Kind, Place, Prepared, Question, Ready, Reply, Reset,
-    Settings, Target,
+    Action, Answered, Decision, Fault, FaultKind, Feature, Hello, Input, Kind, Place, Prepared, Question, Ready, Reply,
+    Reset, Settings, Target,
 };
 
 /// One check and its result.
-pub(crate) struct Check {
+struct Check {
     /// The behaviour that the check requires.
-    pub claim: &'static str,
+    claim: &'static str,
     /// Advice for fixing the driver if the check fails.
-    pub to_do: &'static str,
-    pub result: Result<(), Stop>,
+    to_do: &'static str,
+    result: Result<(), Stop>,
 }
 
 /// Why a check did not pass.
-pub(crate) enum Stop {
+enum Stop {
     Wrong(String),
     /// The driver lacks the kind, feature or function that the check needs, or it broke during an earlier check.
     LeftOut,
@@ -45,7 +49,7 @@ impl From<Fault> for Stop {
     }
 }
 
-type CheckFunction = fn(&mut Conversation) -> Result<(), Stop>;
+type CheckFunction = fn(&mut Conversation<'_>) -> Result<(), Stop>;
 
 /// The checks of fencing, as (claim, advice, function).
 const FENCING_CHECKS: [(&str, &str, CheckFunction); 9] = [
@@ -109,12 +113,12 @@ const DECLARES: (&str, &str) = (
 );
 const END: (&str, &str) = ("the driver exits on bye", "exit with code 0 on `{\"cmd\":\"bye\"}`, without a response");
 
-/// Runs the checks of the `selected` protocols on one instance of the driver, and returns each with its protocol. They
-/// accept any correct implementation, unless `is_exact` asks for the epochs and errors of Kafka's coordinator.
-pub(crate) fn run_checks(launcher: &dyn Launcher, selected: &[Protocol], is_exact: bool) -> Vec<(Protocol, Check)> {
+/// Runs the checks of the `selected` protocols on one instance of the driver. They accept any correct
+/// implementation, unless `is_exact` asks for the epochs and errors of Kafka's coordinator.
+pub(crate) fn run_checks(subject: &dyn Subject, selected: &[Protocol], is_exact: bool) -> Vec<TraceResult> {
     // The checks that belong to no protocol are reported under the first.
     let first = selected.first().copied().unwrap_or(Protocol::Fencing);
-    let started = launcher.start().map(|(implementation, hello)| Conversation { implementation, hello });
+    let started = subject.start().map(|it| Conversation { implementation: it.target, hello: it.hello });
     let mut protocols = started.as_ref().map_or_default(|it| it.hello.protocols.clone());
     if protocols.is_empty() {
         protocols.insert(Protocol::Fencing);
@@ -126,7 +130,7 @@ pub(crate) fn run_checks(launcher: &dyn Launcher, selected: &[Protocol], is_exac
     if let Some(conversation) = &mut conversation {
         conversation.hello.assume_own_cleaner();
     }
-    let mut run = |protocol, (claim, to_do), check: &dyn Fn(&mut Conversation) -> Result<(), Stop>| {
+    let mut run = |protocol, (claim, to_do), check: &dyn Fn(&mut Conversation<'_>) -> Result<(), Stop>| {
         let result = conversation.as_mut().map_or(Err(Stop::LeftOut), check);
         conversation.take_if(|_| matches!(result, Err(Stop::Broken(_))));
         checks.push((protocol, Check { claim, to_do, result }));
@@ -144,11 +148,35 @@ pub(crate) fn run_checks(launcher: &dyn Launcher, selected: &[Protocol], is_exac
         }
     }
     run(first, END, &|conversation| Ok(conversation.implementation.bye()?));
-    checks
+    checks.into_iter().filter_map(|(protocol, check)| check.into_result(protocol)).collect()
 }
 
-struct Conversation {
-    implementation: Box<dyn Implementation>,
+impl Check {
+    /// `None` if the check did not run.
+    fn into_result(self, protocol: Protocol) -> Option<TraceResult> {
+        let Self { claim, to_do, result } = self;
+        let verdict = match result {
+            Ok(()) => Verdict::Passed,
+            Err(Stop::LeftOut | Stop::Broken(Fault { kind: FaultKind::Interrupted, .. })) => return None,
+            Err(Stop::Broken(fault)) => {
+                Verdict::broken(None, Fault { message: format!("{fault}; to fix: {to_do}"), ..fault })
+            }
+            Err(Stop::Wrong(reason)) => {
+                let mut harms = Harms::default();
+                harms.add(&without_numbers(reason.lines().next().unwrap_or_default()), None, ANY_HISTORY, None);
+                let notes = reason.lines().map(str::to_owned).chain([format!("To fix: {to_do}.")]).collect();
+                let harm = format!("the driver fails the check that {claim}");
+                Failure::of_check(["check", "a pass", "a failure"], &harm, harms, notes).into()
+            }
+        };
+        let words: Vec<_> = claim.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
+        let id = format!("{protocol}/smoke/{}", words.join("-").to_ascii_lowercase()).parse().expect("a valid id");
+        Some(TraceResult::new(&id, claim, protocol, Source::Smoke, verdict.into()))
+    }
+}
+
+struct Conversation<'a> {
+    implementation: Box<dyn Implementation + 'a>,
     hello: Hello,
 }
 
@@ -161,7 +189,7 @@ fn trace() -> Result<TraceId, Fault> {
     parsed("fencing/smoke")
 }
 
-impl Conversation {
+impl Conversation<'_> {
     fn needs(&self, kind: Kind) -> Result<(), Stop> {
         if self.hello.kinds.contains(&kind) { Ok(()) } else { Err(Stop::LeftOut) }
     }
@@ -253,7 +281,7 @@ fn expects_error(answered: &Answered<Fencing>, error: &str) -> Result<(), Stop> 
     }
 }
 
-fn names_something(conversation: &mut Conversation) -> Result<(), Stop> {
+fn names_something(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     let hello = &conversation.hello;
     if hello.protocols.is_empty() {
         Err(Stop::Wrong("hello names no protocol".to_owned()))
@@ -264,7 +292,7 @@ fn names_something(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn decides(conversation: &mut Conversation) -> Result<(), Stop> {
+fn decides(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Function)?;
     match conversation.decide(5)? {
         Decision::Outcome(Outcome::Accepted(_)) => Ok(()),
@@ -273,7 +301,7 @@ fn decides(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn decides_against(conversation: &mut Conversation) -> Result<(), Stop> {
+fn decides_against(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Function)?;
     match conversation.decide(6)? {
         Decision::Error(error) if error == "FENCED_MEMBER_EPOCH" => Ok(()),
@@ -282,13 +310,13 @@ fn decides_against(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn resets(conversation: &mut Conversation) -> Result<(), Stop> {
+fn resets(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Wire)?;
     conversation.reset()?;
     Ok(())
 }
 
-fn joins(conversation: &mut Conversation) -> Result<(), Stop> {
+fn joins(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Wire)?;
     let first = conversation.reset()?.unwrap_or(conversation.hello.first_epoch);
     match conversation.joined()? {
@@ -297,14 +325,14 @@ fn joins(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn refuses(conversation: &mut Conversation) -> Result<(), Stop> {
+fn refuses(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Wire)?;
     let epoch = conversation.joined()?;
     let answered = conversation.heartbeat(2, Epoch(epoch.0.saturating_add(1)))?;
     expects_error(&answered, "FENCED_MEMBER_EPOCH")
 }
 
-fn observes(conversation: &mut Conversation) -> Result<(), Stop> {
+fn observes(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::State)?;
     let epoch = conversation.joined()?;
     let Some(state) = conversation.step(2, None, true)?.state else {
@@ -323,7 +351,7 @@ fn observes(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn forgets(conversation: &mut Conversation) -> Result<(), Stop> {
+fn forgets(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Wire)?;
     let epoch = conversation.joined()?;
     conversation.reset()?;
@@ -336,7 +364,7 @@ fn forgets(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn targets(conversation: &mut Conversation) -> Result<(), Stop> {
+fn targets(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Wire)?;
     if !conversation.hello.features.contains(&Feature::Targets) {
         return Err(Stop::LeftOut);
@@ -359,7 +387,7 @@ fn targets(conversation: &mut Conversation) -> Result<(), Stop> {
     }
 }
 
-fn commits(conversation: &mut Conversation) -> Result<(), Stop> {
+fn commits(conversation: &mut Conversation<'_>) -> Result<(), Stop> {
     conversation.needs(Kind::Wire)?;
     let epoch = conversation.joined()?;
     let partition: TopicPartition = parsed("t-0")?;

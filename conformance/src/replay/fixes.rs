@@ -1,10 +1,9 @@
-//! The responses that a target must give in a trace. They depend only on the argument that selected the trace.
+//! The fixes that a bug's name selects: the designs that have them, and the experiment that tests them on the reference.
 
 use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, Protocol};
 
-use super::bugs::{family, fixes, names_bugs, protocol_of, records_a_bug};
-use super::compatibility::Release;
+use super::bugs::family;
 use super::design::{Choice, TargetDesign};
 use super::document::replay_document;
 use super::recording::record_with;
@@ -13,68 +12,14 @@ use crate::protocols::reference::Reference;
 use crate::targets::Settings;
 use crate::targets::implementation::Implementation as _;
 
-#[derive(Clone)]
-pub(crate) enum Standard {
-    /// Those in the file.
-    Written,
-    /// Those in the file. If it is built in and records a bug, those of the fixed variant.
-    WithoutBugs,
-    /// Those in the file, unless it records a bug. No target passes both a counterexample and its twin.
-    Twins,
-    /// Those of this release, or of the fixed variant.
-    Release(Release),
-    /// Those of the reference's own design with these fixes.
-    Fixed(Fixes),
-    /// Those of the variant that a driver runs with these fixes, or of the fixed variant. It must not need a later fix.
-    Patched(Fixes),
-    /// Those of the fixed variant with these fixes, which it lacks.
-    Extended(Fixes),
-    /// Those that a new random sequence has under this design, because `test` has saved the trace from one.
-    Sequence(String),
-}
-
-impl Standard {
-    pub(crate) fn release(&self) -> Option<Release> {
-        if let Self::Release(release) = self { Some(*release) } else { None }
-    }
-
-    /// True if a trace that records a bug gets other responses, so that its result is evidence about that bug.
-    pub(crate) fn records_again(&self) -> bool {
-        matches!(self, Self::Release(_) | Self::Patched(_) | Self::Extended(_))
-    }
-
-    /// The standard of an argument that has selected `traces`, if no flag sets one.
-    pub(crate) fn of(argument: &str, traces: &[&Document], choice: &Choice<'_>, is_reference: bool) -> Self {
-        if !names_bugs(argument) {
-            return Self::Written;
-        }
-        let named = Bug::among(fixes(), argument);
-        if is_reference && named.iter().any(|fix| has_switch(fix)) {
-            Self::Fixed(Fixes(named))
-        } else if !named.is_empty() && named.iter().all(|fix| !fix.fixed_in.is_empty()) {
-            if choice.variant.is_some() { Self::Patched(Fixes(named)) } else { Self::Release(Release::baseline()) }
-        } else if named.iter().any(|fix| is_beyond_fixed_variant(fix)) {
-            Self::Extended(Fixes(named))
-        } else if traces.iter().all(|trace| records_a_bug(trace)) {
-            Self::Written
-        } else {
-            Self::Twins
-        }
-    }
-}
-
-fn has_switch(fix: &Bug) -> bool {
+/// True if the reference can run with this fix and without it.
+pub(super) fn has_switch(fix: &Bug) -> bool {
     fix.fixed_rules().next().is_some() || fix.planted().is_some()
 }
 
-fn is_beyond_fixed_variant(fix: &Bug) -> bool {
-    let family = family(protocol_of(fix));
-    family.can_change(fix) && family.design(family.fixed).is_some_and(|design| !design.has(fix))
-}
-
 /// The fixes that one name selects.
-#[derive(Clone)]
-pub(crate) struct Fixes(Vec<&'static Bug>);
+#[derive(Clone, Default)]
+pub(super) struct Fixes(pub(super) Vec<&'static Bug>);
 
 impl Fixes {
     fn of(&self, protocol: Protocol) -> Vec<&'static Bug> {
@@ -82,7 +27,7 @@ impl Fixes {
     }
 
     /// The variant and the bug that a driver runs for `chosen`, with the fixes.
-    pub(crate) fn applied_to(&self, protocol: Protocol, chosen: &TargetDesign) -> Expected {
+    pub(super) fn applied_to(&self, protocol: Protocol, chosen: &TargetDesign) -> Expected {
         let mut design = family(protocol).design(chosen.design.variant).expect("the design has a variant");
         design
             .planted
@@ -97,13 +42,16 @@ impl Fixes {
     }
 
     /// The fixed variant with the fixes.
-    pub(crate) fn extending(&self, protocol: Protocol) -> Expected {
+    pub(super) fn extending(&self, protocol: Protocol) -> Expected {
         let fixed = family(protocol).design(family(protocol).fixed).expect("every protocol has a fixed variant");
+        if self.of(protocol).iter().all(|fix| fixed.has(fix)) {
+            return Expected::fixed(protocol);
+        }
         self.applied_to(protocol, &TargetDesign::new(protocol, fixed, None))
     }
 
     /// Says why `traces` do not test the fixes. Each protocol that has one of them needs a trace that shows it.
-    pub(crate) fn why_untested(&self, traces: &[&Document], choice: &Choice<'_>) -> Option<String> {
+    pub(super) fn why_untested(&self, traces: &[&Document], choice: &Choice<'_>) -> Option<String> {
         // A bug's id can also be an old name of another bug, whose result says nothing about it.
         if let [first, other, ..] = self.0[..]
             && first.as_past().is_some()
@@ -124,7 +72,7 @@ impl Fixes {
     }
 
     /// Compares the chosen design with itself plus the fixes. The error says why this trace cannot decide that.
-    pub(crate) fn judge(
+    pub(super) fn judge(
         &self,
         trace: &Document,
         choice: &Choice<'_>,

@@ -1,6 +1,6 @@
 //! Chooses the judges from what the target declares, and says what that leaves untested.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_bugs::Bug;
 use fencepost_fixtures::reader::Reader;
@@ -8,11 +8,9 @@ use fencepost_fixtures::replication::Setup;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, Protocol, corpus};
 
-use super::TestArgs;
+use super::Request;
 use crate::assessment::promises::{BugTest, Judged, PromiseResult};
 use crate::assessment::situations::COMMITTED;
-use crate::bootstrap::Cluster;
-use crate::commands::fuzz::{design_of, needs};
 use crate::fuzz::Workload;
 use crate::judges::Mode;
 use crate::judges::replicas::{MAJORITY, THIRD};
@@ -22,8 +20,8 @@ use crate::replay::compatibility::Release;
 use crate::replay::design::{Choice, TargetDesign};
 use crate::replay::document::replay_document;
 use crate::replay::result::TraceResult;
-use crate::targets::implementation::Launcher;
-use crate::targets::{Fault, Feature, Hello, Kind, Settings};
+use crate::subjects::{Instance, Subject};
+use crate::targets::{Abilities, Fault, Feature, Hello, Kind, Settings};
 
 const TRUNCATION: &str = include_str!("truncation.yaml");
 /// The folder of the traces that judge only a follower's log.
@@ -42,8 +40,9 @@ const OPTIONAL: [(Protocol, Feature, &str); 7] = [
 ];
 
 pub(super) struct Plan<'a> {
-    arguments: &'a TestArgs,
-    cluster: Option<&'a Cluster>,
+    request: &'a Request<'a>,
+    subject: &'a dyn Subject,
+    pub(super) abilities: Abilities,
     /// The target's description. Without `--compatible-with`, every log counts as having its own cleaner.
     pub(super) hello: Hello,
     /// False if the run tests only what the user has named.
@@ -52,27 +51,23 @@ pub(super) struct Plan<'a> {
     pub(super) protocols: Vec<Protocol>,
     /// True if the log can be truncated, whether or not the driver declares that.
     pub(super) truncates: bool,
-    /// The reason why a broker has no groups of the consumer protocol.
-    lacks_groups: Option<String>,
+    /// The selected protocols of which the subject can play no history, each with the reason.
+    without_histories: BTreeMap<Protocol, String>,
 }
 
 impl<'a> Plan<'a> {
-    pub(super) fn new(
-        arguments: &'a TestArgs,
-        launcher: &dyn Launcher,
-        cluster: Option<&'a Cluster>,
-        is_whole: bool,
-    ) -> Result<Self, Fault> {
-        let (mut target, mut hello) = launcher.start()?;
-        if arguments.compatible_with.is_none() && cluster.is_none() && hello.kinds.contains(&Kind::Wire) {
+    pub(super) fn new(request: &'a Request<'a>, subject: &'a dyn Subject, is_whole: bool) -> Result<Self, Fault> {
+        let Instance { mut target, mut hello } = subject.start()?;
+        let abilities = subject.abilities();
+        if request.release.is_none() && abilities.is_driven && hello.kinds.contains(&Kind::Wire) {
             hello.assume_own_cleaner();
         }
-        let is_selected = |it: &Protocol| arguments.protocol.is_empty() || arguments.protocol.contains(it);
+        let is_selected = |it: &Protocol| request.protocols.is_empty() || request.protocols.contains(it);
         let protocols: Vec<_> = hello.protocols.iter().copied().filter(|it| is_selected(it) && is_whole).collect();
-        let lacks_groups =
-            cluster.filter(|_| is_selected(&Protocol::Fencing)).and_then(Cluster::lacks_consumer_protocol);
+        let selected = Protocol::ALL.into_iter().filter(is_selected);
+        let without_histories = selected.filter_map(|it| Some((it, subject.lacks_histories(it)?))).collect();
         let truncates = hello.features.contains(&Feature::Followers);
-        let mut plan = Self { arguments, cluster, hello, is_whole, protocols, truncates, lacks_groups };
+        let mut plan = Self { request, subject, abilities, hello, is_whole, protocols, truncates, without_histories };
 
         // A log that has not declared `truncate` may crash in it, which costs nothing.
         if !truncates && plan.hello.has_own_cleaner() && plan.hello.protocols.contains(&Protocol::Compaction) {
@@ -87,12 +82,12 @@ impl<'a> Plan<'a> {
     }
 
     fn release(&self) -> Option<Release> {
-        self.arguments.compatible_with
+        self.request.release
     }
 
     /// The design whose bugs are excused, or the reason why the release lacks the workload.
     pub(super) fn design(&self, workload: Workload) -> Result<TargetDesign, String> {
-        design_of(workload, &self.release().map_or("fixed".to_owned(), |release| release.0.to_string()))
+        workload.design(&self.release().map_or("fixed".to_owned(), |release| release.0.to_string()))
     }
 
     /// The release whose rules give the responses of the random sequences, and that a target with variants runs in them.
@@ -105,7 +100,7 @@ impl<'a> Plan<'a> {
     }
 
     pub(super) fn allows(&self, promise: &str) -> bool {
-        self.arguments.allow.iter().any(|name| name == promise)
+        self.request.allowed.iter().any(|name| name == promise)
     }
 
     /// True if the run has this judge's random histories.
@@ -118,8 +113,7 @@ impl<'a> Plan<'a> {
         self.hello.protocols.contains(&mode.protocol())
             && self.hello.kinds.contains(&Kind::Wire)
             && mode.features.iter().all(|feature| self.hello.features.contains(feature))
-            && self.lacks_groups.is_none()
-            && (self.cluster.is_none() || mode.protocol() == Protocol::Fencing)
+            && !self.without_histories.contains_key(&mode.protocol())
             && self.design(mode.workload).is_ok()
     }
 
@@ -127,11 +121,11 @@ impl<'a> Plan<'a> {
     pub(super) fn sequences(&self) -> impl Iterator<Item = Workload> {
         Workload::ALL.into_iter().filter(|workload| {
             let is_by_contract = *workload == Workload::Compaction && self.hello.has_own_cleaner();
-            self.cluster.is_none()
+            self.abilities.is_driven
                 && self.protocols.contains(&workload.protocol())
                 && self.hello.kinds.contains(&Kind::Wire)
                 && (is_by_contract || self.release().is_some())
-                && needs(*workload).0.iter().all(|feature| self.hello.features.contains(feature))
+                && workload.has_its_features_in(&self.hello)
                 && self.design(*workload).is_ok()
         })
     }
@@ -148,10 +142,12 @@ impl<'a> Plan<'a> {
 
     /// True if the trace asks only for what every implementation owes its clients.
     fn judges_outcome(&self, id: &str) -> bool {
-        match self.cluster {
-            Some(_) => !id.starts_with("fencing/") || id.starts_with(CLASSIC_COMMITS),
-            None if id.starts_with(CONVERGENCE) => self.hello.features.contains(&Feature::Convergence),
-            None => id.starts_with("compaction/") && self.hello.kinds.contains(&Kind::Wire),
+        if !self.abilities.is_driven {
+            !id.starts_with("fencing/") || id.starts_with(CLASSIC_COMMITS)
+        } else if id.starts_with(CONVERGENCE) {
+            self.hello.features.contains(&Feature::Convergence)
+        } else {
+            id.starts_with("compaction/") && self.hello.kinds.contains(&Kind::Wire)
         }
     }
 
@@ -163,8 +159,9 @@ impl<'a> Plan<'a> {
             || (folder == Some("unclean") && self.allows(COMMITTED))
             || (folder.is_some() && self.allows(THIRD) && has_third_replica(trace));
         let suits = match with_trace!(trace, |it| matches!(it.body, Body::Function(_))) {
-            _ if self.cluster.is_some() => Cluster::can_run(trace) && (is_exact || self.judges_outcome(id)),
+            _ if !self.subject.can_play(trace) => false,
             _ if is_exact => true,
+            _ if !self.abilities.is_driven => self.judges_outcome(id),
             // A driver that has functions claims Kafka's own decisions.
             true => self.hello.kinds.contains(&Kind::Function) && !records_a_bug(trace),
             false => self.judges_outcome(id) && !records_a_bug(trace),
@@ -178,7 +175,7 @@ impl<'a> Plan<'a> {
         self.protocols
             .iter()
             .copied()
-            .filter(|it| (self.cluster.is_none() || *it == Protocol::Fencing) && has_release(it))
+            .filter(|it| (self.abilities.is_driven || *it == Protocol::Fencing) && has_release(it))
             .collect()
     }
 
@@ -201,7 +198,7 @@ impl<'a> Plan<'a> {
             };
             (protocol, format!("{protocol} was not tested, because {why}."))
         };
-        let required: BTreeSet<_> = self.claimed().into_iter().chain(self.arguments.protocol.iter().copied()).collect();
+        let required: BTreeSet<_> = self.claimed().into_iter().chain(self.request.protocols.iter().copied()).collect();
         required.into_iter().filter(|protocol| !is_judged(protocol)).map(advise).collect()
     }
 
@@ -215,10 +212,10 @@ impl<'a> Plan<'a> {
         }
         let mut all = Vec::new();
         if self.release().is_none() {
-            let groups = match self.cluster {
+            let groups = match self.abilities.is_driven {
                 _ if !self.protocols.contains(&Protocol::Fencing) => "",
-                Some(_) => ", and the rebalances and transactions of classic groups",
-                None => ", static members and classic groups",
+                false => ", and the rebalances and transactions of classic groups",
+                true => ", static members and classic groups",
             };
             let advice = format!("If yours must be like Kafka, add --compatible-with {}", Release::baseline());
             all.push(format!("Kafka's exact responses{groups}. {advice}."));
@@ -235,9 +232,11 @@ impl<'a> Plan<'a> {
         for it in promises.filter(|it| it.promise.is_optional && it.tested + it.broken == 0) {
             all.push(format!("The optional promise {}. It needs {}.", it.promise.name, it.promise.needs));
         }
-        if self.cluster.is_some() {
+        if !self.abilities.is_driven {
             all.extend(
-                self.lacks_groups.iter().map(|why| format!("The promises of a group coordinator, because {why}.")),
+                self.without_histories
+                    .get(&Protocol::Fencing)
+                    .map(|why| format!("The promises of a group coordinator, because {why}.")),
             );
             all.push(
                 "Followers, crashes and a coordinator's fail-over. Write a driver (docs/reference/driver-protocol.md)."

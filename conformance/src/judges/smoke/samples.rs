@@ -27,7 +27,7 @@ pub(super) const COMPACTION: [Sample; 2] = [
 ];
 
 impl Sample {
-    pub(super) fn check(&self, conversation: &mut Conversation) -> Result<(), Stop> {
+    pub(super) fn check(&self, conversation: &mut Conversation<'_>) -> Result<(), Stop> {
         conversation.needs(Kind::Wire)?;
         let Conversation { implementation, hello } = conversation;
         let document = corpus::find(self.id).expect("each sample is a built-in trace");

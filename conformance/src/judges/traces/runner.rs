@@ -4,19 +4,21 @@
 //! discards it and starts a new one.
 
 use std::borrow::Cow;
+use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock, PoisonError};
 use std::task::Poll;
-use std::thread;
 use std::time::Instant;
 
 use fencepost_fixtures::Document;
 
-use super::result::{Run, TraceResult};
-use super::verdict::{Replay, Verdict};
+use crate::pool;
 use crate::protocols::panics::watch;
+use crate::replay::result::{Run, TraceResult};
+use crate::replay::verdict::{Replay, Verdict};
+use crate::subjects::{Instances, Subject};
 use crate::sync::lock;
-use crate::targets::implementation::{Implementation, Launcher};
+use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind, Hello};
 
 /// How many failures of the target itself, with no compared trace between them, stop the run.
@@ -45,33 +47,28 @@ type Judge<'a> = &'a (dyn Fn(&Document, &Hello, &mut dyn Implementation) -> Repl
 pub(crate) fn run_with_stream(
     traces: &[&Document],
     stream: Stream<'_>,
-    launcher: &dyn Launcher,
+    subject: &dyn Subject,
     judge: Judge<'_>,
     options: &Options<'_>,
 ) -> Result<Run, Fault> {
     let begin = Instant::now();
-    let (first, hello) = launcher.start()?;
+    let instances = Instances::new(subject);
+    let first = instances.take()?;
+    let hello = first.hello.clone();
+    instances.put_back(first);
     let shared = Shared {
-        traces,
-        stream: Mutex::new(stream),
-        launcher,
+        stored: traces.len(),
         judge,
         options,
-        next: AtomicUsize::new(0),
         faults: AtomicUsize::new(0),
         streamed_failures: AtomicUsize::new(0),
         gave_up: OnceLock::new(),
         results: Mutex::new(traces.iter().map(|trace| TraceResult::not_run(trace)).collect()),
     };
-    let first = Mutex::new(Some((first, hello.clone())));
-    thread::scope(|scope| {
-        for _ in 0..options.jobs.max(1) {
-            scope.spawn(|| shared.work(&first));
-        }
-    });
-    if let Some((mut unused, _)) = lock(&first).take() {
-        let _ = unused.bye();
-    }
+    let streamed = std::iter::from_fn(|| shared.next_of(stream)).map(Cow::Owned);
+    let all = traces.iter().copied().map(Cow::Borrowed).chain(streamed).take_while(|_| shared.is_running());
+    pool::for_each(options.jobs, all.enumerate(), |(index, trace)| shared.play(index, &trace, &instances));
+    drop(instances);
     Ok(Run {
         hello,
         results: shared.results.into_inner().unwrap_or_else(PoisonError::into_inner),
@@ -81,15 +78,11 @@ pub(crate) fn run_with_stream(
     })
 }
 
-type Started = (Box<dyn Implementation>, Hello);
-
 struct Shared<'a> {
-    traces: &'a [&'a Document],
-    stream: Mutex<Stream<'a>>,
-    launcher: &'a dyn Launcher,
+    /// The number of traces that do not come from the stream.
+    stored: usize,
     judge: Judge<'a>,
     options: &'a Options<'a>,
-    next: AtomicUsize,
     faults: AtomicUsize,
     streamed_failures: AtomicUsize,
     gave_up: OnceLock<Fault>,
@@ -101,50 +94,36 @@ impl Shared<'_> {
         !self.options.cancelled.load(Ordering::Relaxed) && self.gave_up.get().is_none()
     }
 
-    /// The next trace, and the index of its result.
-    fn next(&self) -> Option<(usize, Cow<'_, Document>)> {
-        let index = self.next.fetch_add(1, Ordering::Relaxed);
-        if let Some(&trace) = self.traces.get(index) {
-            return self.is_running().then_some((index, Cow::Borrowed(trace)));
-        }
-        let mut stream = lock(&self.stream);
+    /// Waits for the stream's next trace, and reserves its result.
+    fn next_of(&self, stream: Stream<'_>) -> Option<Document> {
         while self.is_running() {
             if let Poll::Ready(trace) = stream() {
-                let trace = trace?;
-                let mut results = lock(&self.results);
-                results.push(TraceResult::not_run(&trace));
-                return Some((results.len() - 1, Cow::Owned(trace)));
+                return trace.inspect(|trace| lock(&self.results).push(TraceResult::not_run(trace)));
             }
         }
         None
     }
 
-    /// Replays traces until none is left. The first worker that gets a trace takes the implementation in `first`.
-    fn work(&self, first: &Mutex<Option<Started>>) {
-        let mut started = None;
-        while let Some((index, trace)) = self.next() {
-            let begin = Instant::now();
-            let replay = match started.take().or_else(|| lock(first).take()).map_or_else(|| self.launcher.start(), Ok) {
-                Ok((mut implementation, hello)) => {
-                    let replay = self.judged(&trace, &hello, implementation.as_mut());
-                    started = replay.verdict.breakdown().is_none().then_some((implementation, hello));
-                    replay
+    fn play(&self, index: usize, trace: &Document, instances: &Instances<'_>) -> ControlFlow<()> {
+        let begin = Instant::now();
+        let replay = match instances.take() {
+            Ok(mut instance) => {
+                let replay = self.judged(trace, &instance.hello, instance.target.as_mut());
+                if replay.verdict.breakdown().is_none() {
+                    instances.put_back(instance);
                 }
-                Err(fault) => Verdict::broken(None, fault).into(),
-            };
-            if replay.verdict.breakdown().is_some_and(|it| it.fault.kind == FaultKind::Interrupted) {
-                break;
+                replay
             }
-            self.count_faults(&replay.verdict);
-            let replay = self.lighten(index, replay);
-            lock(&self.results)[index] =
-                TraceResult { replay, elapsed: begin.elapsed(), ..TraceResult::not_run(&trace) };
-            (self.options.on_played)();
+            Err(fault) => Verdict::broken(None, fault).into(),
+        };
+        if replay.verdict.breakdown().is_some_and(|it| it.fault.kind == FaultKind::Interrupted) {
+            return ControlFlow::Break(());
         }
-        if let Some((mut implementation, _)) = started {
-            // Every trace already has its verdict. Only the smoke checks require that a driver exits cleanly.
-            let _ = implementation.bye();
-        }
+        self.count_faults(&replay.verdict);
+        let replay = self.lighten(index, replay);
+        lock(&self.results)[index] = TraceResult { replay, elapsed: begin.elapsed(), ..TraceResult::not_run(trace) };
+        (self.options.on_played)();
+        if self.is_running() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     }
 
     /// The reference also computes expected responses, so its panic fails the trace whatever the target is.
@@ -170,8 +149,7 @@ impl Shared<'_> {
 
     fn lighten(&self, index: usize, replay: Replay) -> Replay {
         replay.explained(|failure| {
-            if index >= self.traces.len()
-                && self.streamed_failures.fetch_add(1, Ordering::Relaxed) >= DETAILED_FAILURES_LIMIT
+            if index >= self.stored && self.streamed_failures.fetch_add(1, Ordering::Relaxed) >= DETAILED_FAILURES_LIMIT
             {
                 (failure.before, failure.state_before, failure.state_at) = (Vec::new(), Vec::new(), None);
                 failure.setup = Vec::new();
@@ -184,10 +162,10 @@ impl Shared<'_> {
 mod tests {
     use super::*;
     use crate::protocols::panics::PANICKING_SEED;
-    use crate::protocols::reference::ReferenceLauncher;
     use crate::replay::document::replay_document;
     use crate::replay::recording::record;
     use crate::replay::result::Totals;
+    use crate::subjects::BuiltIn;
     use crate::targets::{Place, Settings};
 
     fn trace(number: u64) -> Document {
@@ -205,8 +183,7 @@ mod tests {
     fn assert_only_the_panicking_trace_fails(judge: Judge<'_>) {
         let traces = [1, PANICKING_SEED, 2].map(trace);
         let options = Options { jobs: 1, cancelled: &AtomicBool::new(false), on_played: &|| {} };
-        let run = run_with_stream(&traces.each_ref(), &mut || Poll::Ready(None), &ReferenceLauncher, judge, &options)
-            .unwrap();
+        let run = run_with_stream(&traces.each_ref(), &mut || Poll::Ready(None), &BuiltIn, judge, &options).unwrap();
         let verdicts: Vec<_> = run.results.into_iter().map(|result| result.replay.verdict).collect();
         let [Verdict::Passed, Verdict::Broken(breakdown), Verdict::Passed] = &verdicts[..] else {
             panic!("{verdicts:?}");
@@ -224,7 +201,7 @@ mod tests {
         };
         let options = Options { jobs: 1, cancelled: &AtomicBool::new(false), on_played: &|| {} };
         let traces = [&crashing, &inconclusive].repeat(10);
-        let run = run_with_stream(&traces, &mut || Poll::Ready(None), &ReferenceLauncher, judge, &options).unwrap();
+        let run = run_with_stream(&traces, &mut || Poll::Ready(None), &BuiltIn, judge, &options).unwrap();
         let totals = Totals::of(&run.results);
         assert_eq!((totals.broken, totals.inconclusive, totals.not_run), (5, 4, 11));
         assert_eq!(run.gave_up.map(|fault| fault.kind), Some(FaultKind::Died));

@@ -1,0 +1,93 @@
+//! The one pool of threads. Traces, histories and the plays of `serve` all run on it.
+
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use crate::sync::lock;
+
+/// Calls `work` for each item, on `jobs` threads. After a break, the items in progress end, and no other starts.
+pub(crate) fn for_each<T>(
+    jobs: usize,
+    items: impl Iterator<Item = T> + Send,
+    work: impl Fn(T) -> ControlFlow<()> + Sync,
+) {
+    let items = Mutex::new(items.fuse());
+    let is_stopped = AtomicBool::new(false);
+    let next = || {
+        let mut items = lock(&items);
+        if is_stopped.load(Ordering::Relaxed) { None } else { items.next() }
+    };
+    std::thread::scope(|scope| {
+        for _ in 0..jobs.max(1) {
+            scope.spawn(|| {
+                while let Some(item) = next() {
+                    is_stopped.fetch_or(work(item).is_break(), Ordering::Relaxed);
+                }
+            });
+        }
+    });
+}
+
+/// Like [`for_each`], but `collect` gets the results in the order of the items, and none after it has broken off.
+/// So what it collects does not depend on `jobs`.
+pub(crate) fn in_order<T, R: Send>(
+    jobs: usize,
+    items: impl Iterator<Item = T> + Send,
+    work: impl Fn(T) -> R + Sync,
+    collect: impl FnMut(R) -> ControlFlow<()> + Send,
+) {
+    let queue = Mutex::new(Queue { waiting: BTreeMap::new(), next: Some(0), collect });
+    for_each(jobs, items.enumerate(), |(index, item)| {
+        let result = work(item);
+        lock(&queue).add(index, result)
+    });
+}
+
+/// The results that wait for that of an earlier item.
+struct Queue<R, F> {
+    waiting: BTreeMap<usize, R>,
+    /// The index of the next result to collect, or `None` after a break.
+    next: Option<usize>,
+    collect: F,
+}
+
+impl<R, F: FnMut(R) -> ControlFlow<()>> Queue<R, F> {
+    fn add(&mut self, index: usize, result: R) -> ControlFlow<()> {
+        self.waiting.insert(index, result);
+        while let Some(next) = self.next {
+            let Some(result) = self.waiting.remove(&next) else { return ControlFlow::Continue(()) };
+            self.next = (self.collect)(result).is_continue().then_some(next + 1);
+        }
+        ControlFlow::Break(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc;
+
+    use super::*;
+
+    #[test]
+    fn results_are_collected_in_order_and_none_after_a_break() {
+        let (sender, receiver) = mpsc::channel();
+        let receiver = Mutex::new(receiver);
+        // The first item ends only after the second thread has done four later ones.
+        let work = |item: usize| {
+            match item {
+                0 => lock(&receiver).recv().unwrap(),
+                5 => sender.send(()).unwrap(),
+                _ => {}
+            }
+            item
+        };
+        let mut collected = Vec::new();
+        in_order(2, 0..100, work, |item| {
+            collected.push(item);
+            if item == 2 { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+        });
+        assert_eq!(collected, [0, 1, 2]);
+    }
+}

@@ -1,0 +1,169 @@
+//! `test`: runs every judge that fits the subject (docs/reference/tests.md).
+//!
+//! | Subject | File |
+//! |---|---|
+//! | which judges fit, and what that leaves untested | `plan` |
+//! | running each judge | `judges` |
+//! | the names and files that the user gives | `selection` |
+//! | the traces and histories that those select | `work` |
+
+mod judges;
+mod plan;
+mod selection;
+mod work;
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
+use std::time::Instant;
+
+use fencepost_fixtures::Protocol;
+use fencepost_run::{Outputs, interruption_flag};
+
+use self::judges::Judges;
+use self::plan::Plan;
+use self::selection::Selection;
+use self::work::{Route, Work};
+use super::output::{cannot_write, report_fault};
+use super::spinner::Spinner;
+use super::{Open, close, unknown};
+use crate::assessment::promises::Judged;
+use crate::assessment::{Assessment, Requirements, Tested, kips};
+use crate::judges::Mode;
+use crate::judges::sequences::{COMPARISONS, LOG_PROMISES, add_traces};
+use crate::judges::traces::{TraceJudge, Twins};
+use crate::replay::bugs::is_exported;
+use crate::replay::compatibility::Release;
+use crate::replay::design::Choice;
+use crate::saving::Output;
+use crate::subjects::Subject;
+use crate::targets::{Fault, FaultKind};
+
+pub(crate) struct Request<'a> {
+    /// The bugs, built-in traces, files and folders on the command line.
+    pub(crate) named: &'a [PathBuf],
+    pub(crate) saved_only: bool,
+    pub(crate) protocols: &'a [Protocol],
+    /// The value of `--compatible-with`.
+    pub(crate) release: Option<Release>,
+    /// The promises that may be broken or untested.
+    pub(crate) allowed: &'a [String],
+    pub(crate) seed: u64,
+    pub(crate) count: Option<u64>,
+    pub(crate) jobs: Option<usize>,
+    /// The folder for the history of each broken promise.
+    pub(crate) out: &'a Path,
+    /// The expectation list.
+    pub(crate) list: Option<&'a Path>,
+    /// The flags with which a test gets the same verdict again.
+    pub(crate) flags: String,
+}
+
+pub(crate) fn run(request: &Request<'_>, open: Open<'_>) -> Result<Assessment, Vec<String>> {
+    let start = Instant::now();
+    let spinner = Spinner::start("Starting the target");
+    check_allowed(request.allowed).map_err(|error| [error])?;
+    let selection = Selection::read(request.named, request.list)?;
+    // Most runs of saved files write nothing, so they may have a read-only folder.
+    if !request.saved_only || !request.out.is_dir() {
+        Outputs::default().claim_folder(request.out).map_err(|error| [cannot_write(request.out, &error)])?;
+    }
+    let subject = open().map_err(|error| [error])?;
+    let result = assess(request, selection, &*subject, &spinner).map_err(report_fault);
+    spinner.phase("Cleaning up");
+    let mut assessment = close(subject, result)?;
+    assessment.run.elapsed = start.elapsed();
+    Ok(assessment)
+}
+
+fn check_allowed(allowed: &[String]) -> Result<(), String> {
+    let promises = Mode::all().into_iter().flat_map(|mode| mode.promises).chain(&LOG_PROMISES).chain(&COMPARISONS);
+    let known: BTreeSet<_> = promises.map(|promise| promise.name).collect();
+    match allowed.iter().find(|name| !known.contains(name.as_str())) {
+        Some(name) => Err(unknown("promise", name, known)),
+        None => Ok(()),
+    }
+}
+
+fn assess(
+    request: &Request<'_>,
+    mut selection: Selection,
+    subject: &dyn Subject,
+    spinner: &Spinner,
+) -> Result<Assessment, Fault> {
+    let cancelled = interruption_flag();
+    let release = request.release;
+    let plan = Plan::new(request, subject, !request.saved_only && selection.names.is_empty())?;
+    // A target that has variants runs one design in all traces.
+    let choice = Choice::new((!plan.hello.variants.is_empty() && release.is_none()).then_some("fixed"), &[]);
+    let mut judge = TraceJudge { subject, choice, release, only: None, twins: Some(Twins::default()) };
+    let mut requirements = Requirements { named: request.protocols.iter().copied().collect(), ..<_>::default() };
+    let mut work = Work::of(plan.traces());
+    for (name, traces) in std::mem::take(&mut selection.names) {
+        let ids = work.add_name(&name, &traces, &plan, &judge);
+        requirements.arguments.insert(name, ids);
+    }
+    let built_in = work.traces.len();
+    let (files, histories) = selection.into_files(&work.traces, &mut requirements);
+    let unplayable = work.add_files(files, &plan, &judge, &mut requirements);
+    let exported: Vec<_> =
+        work.traces.iter().filter(|it| is_exported(it.header())).filter_map(|it| judge.announce(it)).collect();
+    let spare: Vec<_> = exported.into_iter().filter_map(|fix| Route::of(fix, &plan, judge.view(&plan.hello))).collect();
+    judge.twins.iter_mut().for_each(|twins| twins.delegated.extend(spare.iter().map(|route| route.fix.name)));
+
+    let output = Output { folder: request.out, errors: Vec::new() };
+    let mut runner = Judges { request, plan: &plan, subject, cancelled: &cancelled, spinner, output };
+    let checks = runner.smoke();
+    let mut run = runner.traces(&judge, &work, &work.traces)?;
+    let (mut twins, played) = (judge.take_twins(), work.traces.len());
+    let is_open = |route: &Route| twins.iter().any(|twin| twin.is_open && twin.fix.name == route.fix.name);
+    spare.into_iter().filter(is_open).for_each(|route| work.follow(route));
+    if work.traces.len() > played && run.gave_up.is_none() && !run.interrupted {
+        let more = runner.traces(&judge, &work, &work.traces[played..])?;
+        run.results.extend(more.results);
+        run.gave_up = more.gave_up;
+        twins.extend(judge.take_twins());
+    }
+    let by_histories: Vec<_> = work.routes.iter().filter_map(|route| Some((route.fix, route.histories?))).collect();
+    let tests: Vec<_> = by_histories.iter().map(|(_, test)| *test).collect();
+    let mut judged = match run.gave_up.is_none().then(|| runner.histories(&histories, &tests)) {
+        Some(Err(fault)) if fault.kind != FaultKind::Interrupted => return Err(fault),
+        played => played.and_then(Result::ok).unwrap_or_default(),
+    };
+    add_traces(&mut judged, &run.results[..built_in]);
+    let (notes, mut left_out) = (plan.notes(&judged), plan.left_out(&run.results[..built_in], &judged));
+    left_out.extend(unplayable.iter().map(|id| format!("{id}, because the target does not have its protocol.")));
+    run.results.extend(checks.into_iter().chain(judged.iter().flat_map(Judged::results)));
+    run.interrupted = cancelled.load(Ordering::Relaxed);
+
+    let excuse = release.map_or_default(|release| format!("It is excused, because {release} has it too."));
+    let unfit = plan.unfit(&work.traces).into_iter().filter(|_| plan.is_whole).collect();
+    let tested = Tested { judged, excuse, left_out, unfit };
+    requirements.claimed = plan.claimed();
+    for (protocol, _) in &tested.unfit {
+        requirements.claimed.remove(protocol);
+        requirements.named.remove(protocol);
+    }
+    let mut assessment = Assessment {
+        command: ["test".to_owned(), request.flags.clone()],
+        is_filtered: !plan.is_whole || !request.protocols.is_empty() || run.interrupted,
+        accepts_release: release.is_some(),
+        requirements,
+        tested: Some(tested),
+        errors: runner.output.errors,
+        notes,
+        ..Assessment::new(run, subject.abilities())
+    };
+    if plan.is_whole || !work.bugs.is_empty() || !twins.is_empty() {
+        spinner.phase("Weighing the evidence for each KIP");
+        let question = kips::Request {
+            view: judge.view(&plan.hello),
+            protocols: request.protocols,
+            bugs: work.bugs,
+            names_traces: !plan.is_whole,
+            lacks_exact_traces: release.is_none(),
+        };
+        assessment.diagnose(&work.traces, &question, twins, &by_histories);
+    }
+    Ok(assessment)
+}
