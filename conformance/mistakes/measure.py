@@ -1,0 +1,72 @@
+#!/usr/bin/env python3
+"""Plant each mistake of a round in its implementation, and count those that the default `test` catches.
+
+A run with fewer seeds plays a part of the default run, so each mistake gets that first. The script fails if a right
+implementation does not pass, or if the mistakes that pass are not those under `missed` and `harmless` in the round's file.
+"""
+
+import argparse
+import os
+import shlex
+import subprocess
+import sys
+import tempfile
+import tomllib
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+REPLAYER = HERE.parent / "drivers/fencepost-conformance"
+IMPLEMENTATIONS = ("coordinator", "replica", "log")
+
+
+def test(code: str, *options: str) -> subprocess.CompletedProcess[str]:
+    with tempfile.TemporaryDirectory() as folder:
+        driver = Path(folder, "driver.py")
+        driver.write_text(code, encoding="utf-8")
+        command = [str(REPLAYER), "test", "--target", shlex.join([sys.executable, "-B", str(driver)]), "--out", folder]
+        environment = os.environ | {"PYTHONPATH": str(HERE)}
+        return subprocess.run([*command, *options], env=environment, capture_output=True, text=True, check=False)
+
+
+def first_failure(code: str) -> str | None:
+    """Returns the first line of the report, or None if the default run passes."""
+    for options in (["--count", "8"], []):
+        result = test(code, *options)
+        if result.returncode == 1:
+            return result.stdout.splitlines()[0]
+    if result.returncode != 0:
+        sys.exit(result.stdout + result.stderr)
+    return None
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("round", type=Path, help="a file such as round-1.toml")
+    parser.add_argument("implementations", nargs="*", choices=IMPLEMENTATIONS, help="default: all three")
+    parser.add_argument("--only", metavar="TEXT", default="", help="only the mistakes whose name has this text")
+    arguments = parser.parse_args()
+    lists = tomllib.loads(arguments.round.read_text(encoding="utf-8"))
+    harmless, missed = lists.get("harmless", {}), lists.get("missed", {})
+    caught, harmful, surprises = 0, 0, []
+    for name in arguments.implementations or IMPLEMENTATIONS:
+        code = (HERE / f"{name}.py").read_text(encoding="utf-8")
+        if not arguments.only and (right := test(code)).returncode != 0:
+            sys.exit(right.stdout + right.stderr)
+        for mistake, (old, new) in lists[name].items():
+            if arguments.only not in mistake:
+                continue
+            if code.count(old) != 1:
+                sys.exit(f"{name}.py has the text of `{mistake}` {code.count(old)} times")
+            failure = first_failure(code.replace(old, new))
+            print(f"{'caught' if failure else 'PASSED'}  {name}: {mistake}. {failure or ''}", flush=True)
+            caught += failure is not None
+            harmful += mistake not in harmless
+            if (failure is None) != (mistake in harmless or mistake in missed):
+                surprises.append(mistake)
+    print(f"Caught {caught} of {harmful} mistakes that can harm a client.")
+    if surprises:
+        sys.exit(f"These results differ from {arguments.round}: {'; '.join(surprises)}")
+
+
+if __name__ == "__main__":
+    main()
