@@ -161,6 +161,12 @@ models:
     each: models
     needs: [programs]
     run: python3 .ci/checks/comparisons.py --model "$FENCEPOST_MODEL" {}
+  sampled-changes:
+    guards: A hunt fails each mutant and rule of a seeded sample that breaks a property in the bounds of the matrix.
+    inputs: [HUNTS]
+    each: models
+    needs: [programs]
+    run: python3 .ci/checks/sampled_changes.py --model "$FENCEPOST_MODEL" --seed "$SEED" --count 8 {}
   release-hunts:
     guards: A hunt of an unchanged release finds no new cause.
     inputs: [HUNTS]

@@ -65,14 +65,14 @@ def record(path: str, key: str, value: object) -> None:
     file.write_text(yaml.safe_dump({**table, key: value}, default_flow_style=None, width=120))
 
 
-def report(program: str, command: Sequence[str], *, keeps_mutant: bool = False) -> Any:
+def report(program: str, command: Sequence[str], *, keeps_mutant: bool = False, also_cut: bool = False) -> Any:
     """Runs `check` or `hunt` on one thread, and returns its JSON report."""
     environment = os.environ | ({"FENCEPOST_KEEP_MUTANT": "1"} if keeps_mutant else {})
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "report.json")
         full = [program, *command, "--threads=1", f"--json={file}"]
         run = subprocess.run(full, capture_output=True, text=True, env=environment, check=False)
-        if run.returncode not in (0, 1, 2) or not file.exists():
+        if run.returncode not in (0, 1, 2, *([3, 4] if also_cut else [])) or not file.exists():
             sys.exit(f"{' '.join(full)} exited with {run.returncode}:\n{run.stdout[:1000]}{run.stderr}")
         return json.loads(file.read_text())
 
