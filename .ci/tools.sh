@@ -60,26 +60,28 @@ need_chromium() {
 
 need_node() { node --version | grep -E '^v(2[6-9]|[3-9][0-9])' || lacks "Node.js 26"; }
 
-# from_conda NAME VERSION: installs a built program, which saves compiling it. Fails on a machine without micromamba.
+# pinned NAME: prints the version of a program.
+pinned() { sed -n "s/^$1 //p" .ci/tools.txt; }
+
+# from_conda NAME: installs a built program, which saves compiling it. Fails on a machine without micromamba.
 from_conda() {
-  have micromamba && micromamba create -q -y -p "$tools/$1" -c conda-forge "$1==$2" &&
+  have micromamba && micromamba create -q -y -p "$tools/$1" -c conda-forge "$1==$(pinned "$1")" &&
     mkdir -p "$tools/bin" && ln -sf "$tools/$1/bin/$1" "$tools/bin"
 }
 
-# rust_tool NAME VERSION: these tools do little work, so optimising them would cost more than it saves.
+# rust_tool NAME: these tools do little work, so optimising them would cost more than it saves.
 rust_tool() {
-  have "$1" || from_conda "$1" "$2" ||
-    CARGO_PROFILE_DEV_DEBUG=false cargo install --debug --locked --quiet --root "$tools" "$1@$2"
+  have "$1" || from_conda "$1" ||
+    CARGO_PROFILE_DEV_DEBUG=false cargo install --debug --locked --quiet --root "$tools" "$1@$(pinned "$1")"
 }
 
-need_deny() { rust_tool cargo-deny 0.19.0; }
+need_deny() { rust_tool cargo-deny; }
 
-need_just() { rust_tool just 1.48.1; }
+need_just() { rust_tool just; }
 
 need_actionlint() {
-  local version=1.7.12
-  have actionlint || from_conda actionlint "$version" ||
-    { need_go && GOBIN=$tools/bin go install "github.com/rhysd/actionlint/cmd/actionlint@v$version"; }
+  have actionlint || from_conda actionlint ||
+    { need_go && GOBIN=$tools/bin go install "github.com/rhysd/actionlint/cmd/actionlint@v$(pinned actionlint)"; }
 }
 
 # The database is a public git repository, which not every network reaches.
@@ -90,4 +92,4 @@ need_linters() {
   "$tools/python/bin/pip" install --quiet --disable-pip-version-check -r .ci/lint/requirements.txt
 }
 
-need_fuzzer() { have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz@0.13.2; }
+need_fuzzer() { have cargo-fuzz || cargo install --locked --quiet --root "$tools" "cargo-fuzz@$(pinned cargo-fuzz)"; }

@@ -8,6 +8,8 @@ FENCEPOST_CONFORMANCE=$(realpath "${FENCEPOST_CONFORMANCE:-target/release/fencep
 CHROMIUM=$(command -v chromium) || { echo "chromium is not on the PATH" >&2; exit 1; }
 export FENCEPOST_MODEL FENCEPOST_CONFORMANCE CHROMIUM NODE_PATH=$PWD/target/browser/node_modules
 
-npm install --silent --no-audit --ignore-scripts --prefix target/browser playwright-core@1.66.1
+mkdir -p target/browser
+cp model/tests/browser/package.json target/browser
+npm install --silent --no-audit --ignore-scripts --prefix target/browser
 "$FENCEPOST_MODEL" gallery --out target/gallery
 node --test --test-concurrency=1 --test-reporter=spec "$@" model/tests/browser/*.test.cjs

@@ -32,7 +32,9 @@ lint_shell() {
 lint_javascript() {
   select_files '\.[cm]?js$' || return 0
   local home=target/javascript
-  npm install --silent --prefix "$home" eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0 typescript@7.1.2 @types/node@26.6.13
+  mkdir -p "$home"
+  cp .ci/lint/package.json "$home"
+  npm install --silent --prefix "$home"
   cat >"$home/eslint.config.cjs" <<'CONFIG'
 const { browser, node } = require("globals");
 module.exports = [require("@eslint/js").configs.recommended, { languageOptions: { globals: { ...browser, ...node } } }];

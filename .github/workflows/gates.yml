@@ -41,7 +41,7 @@ jobs:
           python-version-file: .python-version
       - run: echo "CACHE=$CACHE" >>"$GITHUB_ENV"
         env:
-          CACHE: ${{ github.workflow }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh', '**/pom.xml', '**/go.sum') }}
+          CACHE: ${{ github.workflow }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.*', '**/pom.xml', '**/go.sum') }}
       - uses: actions/cache/restore@v6
         id: cache
         with:
