@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Functions for both actions. FOLDER is `model` or `conformance`.
+# They must run in the Bash 3.2 of macOS, which takes an empty array for an unset variable.
 
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 

@@ -27,14 +27,14 @@ fi
 
 program=${INPUT_PROGRAM:-$(install_program conformance)}
 split_words saved "${INPUT_SAVED:-}"
-arguments=("${words[@]}")
+arguments=(${words[@]+"${words[@]}"})
 split_words arguments "${INPUT_ARGUMENTS:-}"
-arguments+=("${words[@]}")
+arguments+=(${words[@]+"${words[@]}"})
 # The upload accepts no path with `.` or `..` in it.
-out=$(realpath -m "${INPUT_OUT:-.}")
+out=$(mkdir -p -- "${INPUT_OUT:-.}" && cd -- "${INPUT_OUT:-.}" && pwd -P)
 echo "out=$out" >>"$GITHUB_OUTPUT"
 option() { [ -z "$2" ] || arguments+=("$1=$2"); }
-default_option() { [[ " ${arguments[*]}" =~ \ $1[\ =] ]] || option "$1" "$2"; }
+default_option() { [[ " ${arguments[*]-}" =~ \ $1[\ =] ]] || option "$1" "$2"; }
 target_options() {
   option --bootstrap "${INPUT_BOOTSTRAP:-}"
   option --target "${INPUT_DRIVER:-}"
@@ -47,7 +47,7 @@ fuzz() {
   default_option --variant "${INPUT_COMPATIBLE_WITH:-}"
   default_option --out "$out"
   for timeout in --start-timeout --step-timeout; do
-    [[ ! " ${words[*]}" =~ \ ${timeout}[\ =]([^ ]+) ]] || default_option "$timeout" "${BASH_REMATCH[1]}"
+    [[ ! " ${words[*]-}" =~ \ ${timeout}[\ =]([^ ]+) ]] || default_option "$timeout" "${BASH_REMATCH[1]}"
   done
   target_options
   quoted "$program" fuzz "${arguments[@]}" || code=$?

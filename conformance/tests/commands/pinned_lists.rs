@@ -59,7 +59,7 @@ fn an_update_takes_a_folder_and_removes_the_entry_of_a_counterexample_beside_its
 #[test]
 fn an_update_keeps_an_edit_that_is_made_during_the_run() {
     let (sandbox, _) = pinned();
-    sandbox.write("editing.sh", "sed -i 's/# why/# edited/' list.yaml");
+    sandbox.write("editing.sh", "perl -pi -e 's/# why/# edited/' list.yaml");
     sandbox.run(
         &format!(
             "fencepost-conformance replay {UPDATE} --target 'sh -c \". ./editing.sh; exec python3 faulty.py fence\"'"

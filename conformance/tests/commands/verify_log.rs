@@ -312,11 +312,11 @@ fn a_comparison_of_nothing_does_not_pass() {
     for (change, arguments, exit, text) in [
         (empty, "other --compare logs", 4, "no offset in common"),
         (&format!("{empty}; cp -r . ../../copy-0"), "copy-0 --compare logs/orders-0", 4, "No record was compared"),
-        ("sed -i s/8Xw/AAA/ partition.metadata", "other --compare logs", 4, "topic ids are"),
+        ("perl -pi -e s/8Xw/AAA/ partition.metadata", "other --compare logs", 4, "topic ids are"),
         (": > partition.metadata", "other --compare logs", 4, "no topic_id"),
         ("ln -s logs ../../link", "logs --compare link", 2, "the same directory"),
         ("cd ..; rm -r orders-0 replication*", "logs --compare other", 0, "other/orders-0: not compared"),
-        ("cp -r . ../orders-1; sed -i s/8Xw/AAA/ partition.metadata", "logs", 1, "DIFFERENT TOPIC IDS"),
+        ("cp -r . ../orders-1; perl -pi -e s/8Xw/AAA/ partition.metadata", "logs", 1, "DIFFERENT TOPIC IDS"),
     ] {
         let line = format!("cp -r \"$CRATE/tests/data/log-dir\" other; fencepost-conformance verify-log {arguments}");
         assert_contains(&changed(change).run(&line, exit), text);
