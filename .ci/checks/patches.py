@@ -37,7 +37,7 @@ def patched_sources() -> dict[str, bytes]:
             text = sources[edit["file"]].decode()
             if text.count(edit["old"]) != 1:
                 sys.exit(f"{edit['file']} does not have this text exactly once:\n{edit['old']}")
-            new = re.sub(r"\bON\b", f"({SWITCH.format(name)})", edit["new"])
+            new = re.sub(r"\bON\b", f"std::convert::identity({SWITCH.format(name)})", edit["new"])
             sources[edit["file"]] = text.replace(edit["old"], new).encode()
     return sources
 
