@@ -1,18 +1,17 @@
 """Checks what a hunt says that a change fixes and adds, on the changes whose effect we know.
 
 It must add the flaw of each design that a KIP rejected, and the cost of each patch that we withdrew. Each of our other
-fixes must fix its finding, and may add a harm only if model/tests/fixes/harmful.txt gives the reason.
+fixes must fix its finding, and may add a harm only if fixtures/bugs/costs.yaml gives the reason.
 """
 
 import argparse
-import re
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 import designs
-from designs import FIXED, KAFKA, ROOT, Design, read, report
+from designs import FIXED, KAFKA, Design, read, report
 
 
 @dataclass(frozen=True)
@@ -57,11 +56,11 @@ def rejected(program: str, model: str) -> Iterator[Change]:
 
 
 def ours(program: str, model: str) -> Iterator[Change]:
-    listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
-    costs = dict(re.findall(rf"^(?:harmful|released) {model}/\S+ (\S+) (.*)", listed, re.MULTILINE))
+    listed = [cost for cost in read("fixtures/bugs/costs.yaml") if cost["model"] == model and "harm" in cost]
+    costs = {cost["rule"]: cost["harm"] for cost in listed if cost.get("unsafe")}
     fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
     with_limits = {limit.get("with") for limit in read(f"fixtures/bugs/limits/{model}.yaml")["limits"]}
-    traded = set(re.findall(rf"^(?:traded|hunted|planted) {model}/\S+ (\S+)", listed, re.MULTILINE))
+    traded = {cost["rule"] for cost in listed}
     for rule in dict.fromkeys([*fixes, *costs]):
         design = designs.alone(program, model, rule)
         yield Change(rule, design, costs.get(rule), fixes.get(rule), rule in with_limits | traded)

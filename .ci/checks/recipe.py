@@ -99,9 +99,8 @@ def changes(program: str, model: str) -> Iterator[Change]:
     for variant in (FIXED, KAFKA):
         yield Change(HARMLESS, variant, (Design(model, variant),))
     # Some rules violate no property, and do harm only in a comparison with Kafka. They belong to neither kind.
-    listed = (ROOT / "model/tests/fixes/harmful.txt").read_text()
-    compared = re.findall(r"^(?:harmful|released|traded|hunted|planted) \S+ (\S+)", listed, re.MULTILINE)
-    costly = rejected | {limit.get("with") for limit in limits} | set(compared)
+    compared = {cost["rule"] for cost in read("fixtures/bugs/costs.yaml")}
+    costly = rejected | {limit.get("with") for limit in limits} | compared
     for rule in sorted((fixes | set(fixed.values())) - set(kafka.values()) - costly):
         yield Change(HARMLESS, rule, (designs.alone(program, model, rule),))
 

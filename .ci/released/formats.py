@@ -200,8 +200,7 @@ def report_of_a_review(old: Path, model: Path) -> None:
     """A hunt replaces the released report of a review, and keeps its keys."""
     report = Path(shutil.copy(HARMS / "hunt.json", old))
     options = ["--rule=unrevoked_exit=epoch-bumped", "--effort=1", "--fail-on=new", f"--json={report}"]
-    # The rule lets a member's epoch overtake the target epoch, which 0.2.0 missed (breaks.yaml).
-    run(old, model, "hunt", "fencing/4.4", *options, codes=(1,))
+    run(old, model, "hunt", "fencing/4.4", *options)
     require_keys(HARMS / report.name, report)
 
 

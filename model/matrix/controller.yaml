@@ -10,9 +10,13 @@ rows:
   vacuous:
   - C3
 - configuration: controller/fixed/cancel-and-repeat
-  unique: 181337
-  generated: 346864
-  fails: {}
+  unique: 194329
+  generated: 375042
+  fails:
+    C1: 9
+    C2: 6
+    C5: 8
+    C8: 6
   vacuous:
   - C3
 - configuration: controller/kafka-4.4/dropped-disk
@@ -26,9 +30,11 @@ rows:
   - C4
   - C8
 - configuration: controller/fixed/dropped-disk
-  unique: 30062
-  generated: 53263
-  fails: {}
+  unique: 27037
+  generated: 48222
+  fails:
+    C1: 11
+    C2: 6
   vacuous:
   - C3
   - C4
@@ -44,8 +50,8 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/switched-off
-  unique: 58590
-  generated: 126205
+  unique: 72414
+  generated: 155062
   fails:
     C1: 11
     C2: 5
@@ -64,9 +70,11 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/late-minimum
-  unique: 14306
-  generated: 31084
+  unique: 9038
+  generated: 19961
   fails:
+    C1: 9
+    C2: 6
     C6: 10
   vacuous:
   - C3
@@ -82,9 +90,10 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/late-minimum-and-fence
-  unique: 16805
-  generated: 37037
-  fails: {}
+  unique: 13082
+  generated: 28562
+  fails:
+    C6: 11
   vacuous:
   - C3
   - C4
@@ -97,9 +106,10 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/outage-minimum
-  unique: 976
-  generated: 1473
-  fails: {}
+  unique: 973
+  generated: 1425
+  fails:
+    C6: 14
   vacuous:
   - C3
   - C4
@@ -151,9 +161,12 @@ rows:
   - C4
   - C8
 - configuration: controller/fixed/outage-disk
-  unique: 14390
-  generated: 24525
-  fails: {}
+  unique: 13070
+  generated: 22637
+  fails:
+    C1: 7
+    C2: 4
+    C6: 5
   vacuous:
   - C3
   - C4
@@ -182,10 +195,10 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/deleted-after-minimum
-  unique: 13233
-  generated: 23855
+  unique: 14927
+  generated: 26765
   fails:
-    C6: 17
+    C6: 15
   vacuous:
   - C3
   - C4
@@ -201,9 +214,12 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/deleted-in-outage
-  unique: 22127
-  generated: 41116
-  fails: {}
+  unique: 19932
+  generated: 37606
+  fails:
+    C1: 7
+    C2: 4
+    C6: 5
   vacuous:
   - C3
   - C4
@@ -216,9 +232,11 @@ rows:
   vacuous:
   - C3
 - configuration: controller/fixed/changed-target
-  unique: 782
-  generated: 1391
-  fails: {}
+  unique: 1032
+  generated: 1815
+  fails:
+    C4: 5
+    C8: 7
   vacuous:
   - C3
 - configuration: controller/kafka-4.4/delete-records
@@ -244,9 +262,11 @@ rows:
   vacuous:
   - C3
 - configuration: controller/fixed/offline-replica
-  unique: 12377
-  generated: 18817
-  fails: {}
+  unique: 12707
+  generated: 19101
+  fails:
+    C5: 12
+    C6: 6
   vacuous:
   - C3
 - configuration: controller/kafka-4.4/proposed-replica
@@ -304,6 +324,14 @@ rows:
     C5: 13
   vacuous:
   - C3
+- configuration: controller/kafka-4.4/other-disk
+  unique: 795
+  generated: 985
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
 - configuration: controller/kafka-4.4/resent-proposal
   unique: 17613
   generated: 32649
@@ -372,27 +400,27 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/loss-and-minimum
-  unique: 2117
-  generated: 3026
+  unique: 2159
+  generated: 3075
   fails:
     C1: 7
     C2: 5
-    C6: 13
+    C6: 11
     C9: 10
   vacuous:
   - C3
   - C4
 - configuration: controller/kafka-4.4/loss-and-cancellation
-  unique: 264552
-  generated: 667521
+  unique: 264597
+  generated: 667601
   fails:
     C6: 16
     C9: 10
   vacuous:
   - C3
 - configuration: controller/fixed/loss-and-cancellation
-  unique: 264552
-  generated: 667521
+  unique: 264597
+  generated: 667601
   fails:
     C6: 16
     C9: 10
@@ -403,15 +431,18 @@ rows:
     seed: 0
     number: 20000
     steps: 120
-  unique: 1712671
-  generated: 1803813
+  unique: 1811742
+  generated: 1902386
   fails:
-    C1: 55
-    C2: 32
-    C6: 20
+    C1: 53
+    C2: 41
+    C4: 7
+    C5: 7
+    C6: 25
+    C8: 46
 - configuration: controller/fixed+minimum-keeps-elr/lowered-minimum
-  unique: 710
-  generated: 1452
+  unique: 718
+  generated: 1472
   fails:
     C2: 3
   vacuous:
@@ -444,15 +475,14 @@ rows:
   vacuous:
   - C3
 - configuration: controller/fixed+partition-epoch-ignored/stale-proposal
-  unique: 385
-  generated: 755
+  unique: 8285
+  generated: 20591
   fails:
-    C2: 6
+    C2: 9
   vacuous:
-  - C1
   - C3
   - C4
-  - C6
+  - C8
 - configuration: controller/fixed+elr-not-elected/outage
   unique: 81
   generated: 109
@@ -500,11 +530,12 @@ rows:
   - C4
   - C8
 - configuration: controller/fixed+directory-clears-elr/new-disk
-  unique: 9656
-  generated: 16205
+  unique: 8268
+  generated: 14016
   fails:
     C1: 7
     C2: 4
+    C6: 5
   vacuous:
   - C3
   - C4
@@ -524,24 +555,24 @@ rows:
   - C8
   - C10
 - configuration: controller/kafka-4.4/starter
-  unique: 90942
-  generated: 182466
+  unique: 91466
+  generated: 183368
   fails: {}
   vacuous:
   - C3
   - C4
   - C8
 - configuration: controller/kafka-4.4/starter-2
-  unique: 90942
-  generated: 182466
+  unique: 91466
+  generated: 183368
   fails: {}
   vacuous:
   - C3
   - C4
   - C8
 - configuration: controller/fixed/lowered-minimum
-  unique: 703
-  generated: 1445
+  unique: 864
+  generated: 1726
   fails: {}
   vacuous:
   - C1
@@ -563,14 +594,13 @@ rows:
   vacuous:
   - C3
 - configuration: controller/fixed/stale-proposal
-  unique: 377
-  generated: 685
+  unique: 7121
+  generated: 17275
   fails: {}
   vacuous:
-  - C1
   - C3
   - C4
-  - C6
+  - C8
 - configuration: controller/fixed/outage
   unique: 148
   generated: 201
@@ -611,9 +641,10 @@ rows:
   - C4
   - C8
 - configuration: controller/fixed/new-disk
-  unique: 8782
-  generated: 14665
-  fails: {}
+  unique: 7554
+  generated: 12761
+  fails:
+    C6: 5
   vacuous:
   - C3
   - C4

@@ -3,6 +3,7 @@ rows:
   unique: 271400
   generated: 949709
   fails:
+    S21: 9
     S3: 11
     S3': 11
     S7: 11
@@ -160,6 +161,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/leave-and-return
   unique: 90976
   generated: 247725
@@ -179,6 +181,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/session-timer
   unique: 13232
   generated: 31385
@@ -198,6 +201,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/rebalance-timer
   unique: 1249
   generated: 2634
@@ -220,6 +224,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/crash
   unique: 22472
   generated: 62933
@@ -240,6 +245,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/join-from-outside
   unique: 18636
   generated: 61665
@@ -327,9 +333,10 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/fail-over
-  unique: 9173
-  generated: 26416
+  unique: 11990
+  generated: 34238
   fails: {}
   vacuous:
   - S4
@@ -366,6 +373,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/leave-and-return
   unique: 90976
   generated: 247725
@@ -385,6 +393,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/session-timer
   unique: 13232
   generated: 31385
@@ -404,6 +413,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/rebalance-timer
   unique: 1249
   generated: 2634
@@ -426,6 +436,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/crash
   unique: 22472
   generated: 62933
@@ -446,6 +457,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/join-from-outside
   unique: 18636
   generated: 61665
@@ -532,9 +544,10 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/fail-over
-  unique: 9173
-  generated: 26416
+  unique: 11990
+  generated: 34238
   fails: {}
   vacuous:
   - S4
@@ -817,6 +830,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/fail-over-two-targets
   unique: 3647751
   generated: 12198488
@@ -851,6 +865,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/one-lost-answer-two-targets
   unique: 369494
   generated: 1384394
@@ -874,6 +889,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/two-lost-answers
   unique: 1918820
   generated: 9942484
@@ -897,6 +913,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/stuck-after-a-lost-answer
   unique: 678182
   generated: 2577198
@@ -921,6 +938,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-two-targets
   unique: 111073
   generated: 278271
@@ -940,6 +958,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/session-timer-and-commit
   unique: 22907
   generated: 70800
@@ -982,6 +1001,7 @@ rows:
   - S14
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/full-group
   unique: 1580
   generated: 4810
@@ -1003,6 +1023,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/two-static-members
   unique: 367965
   generated: 1068744
@@ -1025,6 +1046,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/static-leave-and-lost-answer
   unique: 1960
   generated: 5979
@@ -1052,6 +1074,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/static-leave-and-rebalance-timer
   unique: 1612
   generated: 3941
@@ -1074,6 +1097,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/smaller-subscription-and-lost-answer
   unique: 2122094
   generated: 8187747
@@ -1097,6 +1121,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/alone-with-smaller-subscription
   unique: 6010
   generated: 16027
@@ -1120,6 +1145,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/two-subscriptions-and-interval
   unique: 58580
   generated: 213391
@@ -1162,6 +1188,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/two-subscriptions
   unique: 128442
   generated: 340732
@@ -1184,6 +1211,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/late-subscription
   unique: 9539
   generated: 22773
@@ -1207,6 +1235,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/static-return
   unique: 2133948
   generated: 7515526
@@ -1314,6 +1343,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/client-exclusion/no-answer-lost
   unique: 2680
   generated: 6471
@@ -1334,6 +1364,7 @@ rows:
   - L6
   - S15
   - S20
+  - S21
 - configuration: fencing/client-exclusion/one-commit-answer-lost
   unique: 10386
   generated: 32461
@@ -1373,6 +1404,7 @@ rows:
   - L6
   - S15
   - S20
+  - S21
 - configuration: fencing/client-listener/no-answer-lost
   unique: 5626
   generated: 18345
@@ -1393,6 +1425,7 @@ rows:
   - L6
   - S15
   - S20
+  - S21
 - configuration: fencing/client-listener/one-commit-answer-lost
   unique: 44682
   generated: 191191
@@ -1431,6 +1464,7 @@ rows:
   - L6
   - S15
   - S20
+  - S21
 - configuration: fencing/client-exclusion/one-lost-answer-two-partitions
   unique: 295020
   generated: 1108089
@@ -1452,6 +1486,7 @@ rows:
   - L6
   - S15
   - S20
+  - S21
 - configuration: fencing/client-listener+retry-without-listener/no-answer-lost
   unique: 2025
   generated: 6505
@@ -1495,6 +1530,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4+member-epoch-before-revocation/two-members-one-target
   unique: 4914
   generated: 16405
@@ -1541,6 +1577,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+leave-keeps-pending/static-leave
   unique: 729
   generated: 1725
@@ -1565,6 +1602,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+timers-not-armed/fail-over-and-session-timer
   unique: 3660
   generated: 9880
@@ -1591,6 +1629,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+fetch-unchecked/fetch-two-targets
   unique: 104759
   generated: 317963
@@ -1612,6 +1651,7 @@ rows:
   - S14
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+missing-epochs-are-zero/rollback
   unique: 6732
   generated: 20454
@@ -1633,6 +1673,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4+commit-without-ownership/no-target
   unique: 81
   generated: 271
@@ -1687,6 +1728,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+unsubscribed-kept/smaller-subscription
   unique: 64142
   generated: 220355
@@ -1731,6 +1773,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+empty-group-lags/static-restart
   unique: 99278
   generated: 339769
@@ -1876,6 +1919,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+regrant-keeps-epoch/two-members-two-targets
   unique: 274208
   generated: 958949
@@ -1957,6 +2001,7 @@ rows:
   unique: 1418
   generated: 4211
   fails:
+    S21: 9
     S3: 11
     S3': 11
     S9: 14
@@ -2057,6 +2102,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+unstable-offset-answered/transaction
   unique: 42874
   generated: 169076
@@ -2115,6 +2161,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+any-older-heartbeat/late-heartbeat-and-static-leave
   unique: 1944
   generated: 5885
@@ -2143,6 +2190,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned+newer-heartbeat-accepted/late-heartbeat-and-static-leave
   unique: 2000
   generated: 6041
@@ -2171,6 +2219,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/late-heartbeat-and-static-leave
   unique: 1960
   generated: 5979
@@ -2198,6 +2247,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/general
   unique: 9
   generated: 19
@@ -2231,6 +2281,7 @@ rows:
   - S18
   - S19
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/starter
   unique: 112430
   generated: 389085
@@ -2275,6 +2326,7 @@ rows:
   - L6
   - S15
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/three-targets-one-partition-without-regrant-forgets-owner
   unique: 15155
   generated: 39198
@@ -2297,6 +2349,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/two-members-one-target
   unique: 4246
   generated: 13907
@@ -2339,6 +2392,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/static-leave
   unique: 757
   generated: 1761
@@ -2363,6 +2417,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/fail-over-and-session-timer
   unique: 2293
   generated: 6446
@@ -2388,6 +2443,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/fetch-two-targets
   unique: 107895
   generated: 330123
@@ -2409,6 +2465,7 @@ rows:
   - S14
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/rollback-without-missing-epochs-are-zero
   unique: 5818
   generated: 18442
@@ -2430,6 +2487,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/kafka-4.4/no-target
   unique: 27
   generated: 73
@@ -2460,6 +2518,7 @@ rows:
   - S16
   - S19
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-without-acknowledgement-missed
   unique: 47498
   generated: 110539
@@ -2481,6 +2540,7 @@ rows:
   - S15
   - S18
   - S20
+  - S21
 - configuration: fencing/assignment-epoch-owned/smaller-subscription-without-unsubscribed-kept
   unique: 93482
   generated: 323773
@@ -2526,6 +2586,22 @@ rows:
   - S11
   - L5
   - L6
+  - S20
+- configuration: fencing/assignment-epoch-owned/fail-over-without-answered-above-the-high-watermark
+  unique: 9173
+  generated: 26416
+  fails: {}
+  vacuous:
+  - S4
+  - S4'
+  - S5
+  - S7
+  - S9
+  - S11
+  - S12
+  - L5
+  - L6
+  - S15
   - S20
 - configuration: fencing/assignment-epoch-owned/session-timer-without-unknown-member-accepted
   unique: 112430

@@ -966,6 +966,13 @@ rows:
   vacuous:
   - P7a
   - P7c
+- configuration: replication/kafka-4.4/below-the-minimum
+  unique: 800119
+  generated: 4864759
+  fails: {}
+  vacuous:
+  - P7a
+  - P7c
 - configuration: replication/proposal-kept+watermark-at-log-end/one-election
   unique: 210
   generated: 455

@@ -3,5 +3,3 @@
 #
 #   "docs/tutorial.md: fencepost-model check KIP-279": Replace `--old` with `--new`.
 #   model/examples/own_protocol.rs: Add the method `reads` to your `impl Protocol`.
-"README.md: fencepost-model hunt fencing/4.4 --rule unrevoked_exit=epoch-bumped --effort 2 --fail-on new": Run your hunts again. If you accept a harm that they now report, list it under `accepted`.
-"docs/guide/review-a-design.md: fencepost-model hunt fencing/4.4 --rule unrevoked_exit=epoch-bumped --effort 2 --fail-on new": Run your hunts again. If you accept a harm that they now report, list it under `accepted`.

@@ -28,6 +28,7 @@ mod own_cleaner;
 mod pinned_lists;
 mod plain_log;
 mod planted_bugs;
+mod promises;
 mod red_runs;
 mod reference_driver;
 mod releases;

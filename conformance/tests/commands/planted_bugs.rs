@@ -9,9 +9,8 @@ use crate::reference_driver::{skipping_target, target};
 use crate::sandbox::Sandbox;
 
 /// Each pair shares one rule and its value, so no trace tells them apart.
-const PAIRS: [[&str; 2]; 6] = [
+const PAIRS: [[&str; 2]; 5] = [
     ["KAFKA-4545", "KAFKA-8522"],
-    ["committed-epoch-before-metadata", "replaced-record"],
     ["crash-before-the-checkpoint", "stale-abort-entry"],
     ["elr-off-strands-partition", "elr-outlives-the-feature"],
     ["late-answer", "late-out-of-range"],

@@ -14,6 +14,7 @@ pub(super) fn reassigned(mut change: Change<'_>, target: Set) -> Change<'_> {
     let new = &mut change.new;
     // Kafka compares the target with the current list, even if that includes the target of an earlier request.
     let (adding, removing) = (target - new.replicas.set(), new.replicas.set() - target);
+    let adding = adding | fixes::kept_replica_stays_added(change.setting, change.old, target);
     // The old replicas serve until the new ones have caught up. They come last, so that elections prefer the target.
     new.replicas = Replicas::of(target.iter().chain(removing.iter()));
     // An empty set leaves the earlier request's set in place.

@@ -229,6 +229,9 @@ impl<'a> Change<'a> {
         if !(self.new.isr | self.new.elr).is_empty() {
             return None;
         }
+        if fixes::is_last_leader_removed(self, self.old.last_leader) {
+            return None;
+        }
         // The last leader probably has the most records.
         self.old.last_leader.broker()
     }
@@ -286,6 +289,9 @@ impl<'a> Change<'a> {
             };
         }
         fixes::last_member_is_remembered(self);
+        if fixes::is_last_leader_removed(self, self.new.last_leader) {
+            self.new.last_leader = LastLeader::Unset;
+        }
     }
 
     /// Without an ELR, the last member stays in the ISR, so that it can be elected when it returns.

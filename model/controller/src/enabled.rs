@@ -113,8 +113,14 @@ fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut
 fn registrations(setting: &Setting, id: u8, broker: &Broker, each: &mut dyn FnMut(Step)) {
     let working = broker.working_disks();
     // Without the failed disk, every remaining one has its clean shutdown marker.
-    let restart = Step::Register { broker: id, clean: broker.process == Process::Stopped, disks: working };
+    let clean = broker.process == Process::Stopped;
+    let restart = Step::Register { broker: id, clean, disks: working };
     if !broker.failed {
+        // The operator removes the other disk, which has failed or is no longer needed. The log stays whole.
+        if setting.bounds.drops_disks && working.len() > 1 {
+            let kept = broker.log.map(|log| log.disk).or(working.iter().next()).expect("a broker has a disk");
+            each(Step::Register { broker: id, clean, disks: Set::one(kept) });
+        }
         return each(restart);
     }
     // A new disk has no marker.
@@ -223,7 +229,10 @@ pub(crate) fn broker_steps(setting: &Setting, brokers: &Brokers, each: &mut dyn 
             }
         }
     }
-    let can_fail = |broker: &Broker| broker.log.is_some() && !broker.failed && broker.disks.len() > 1;
+    // A broker halts without a working disk. One that is down may just be registering without its other disk.
+    let has_other_disk =
+        |broker: &Broker| broker.disks.len() > 1 && (broker.process == Process::Running || !bounds.drops_disks);
+    let can_fail = |broker: &Broker| broker.log.is_some() && !broker.failed && has_other_disk(broker);
     all().filter(|(_, broker)| left.disk_failures > 0 && can_fail(broker)).for_each(|(id, _)| each(Step::FailDisk(id)));
 }
 

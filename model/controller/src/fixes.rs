@@ -1,4 +1,4 @@
-//! Our fixes, and the unclean recovery that KIP-966 proposes (`docs/protocols/controller.md` 5).
+//! Our fixes, Kafka's open pull requests, and the unclean recovery that KIP-966 proposes (`docs/protocols/controller.md` 5).
 //!
 //! Kafka's rules call each function at the place where its fix acts. Under Kafka's own rules, each does nothing or returns
 //! false, `None` or an empty set. A function has the name of its rule, or names the rule in its comment.
@@ -32,6 +32,12 @@ pub(super) fn removed_leaves_elr(change: &mut Change<'_>) {
     if change.setting.rules.removed_leaves_elr {
         change.new.elr = change.new.elr & change.new.replicas.set();
     }
+}
+
+/// `forgets_removed_leader`: true unless the last known leader is a replica both before and after the change.
+pub(super) fn is_last_leader_removed(change: &Change<'_>, last_leader: LastLeader) -> bool {
+    let remaining = change.old.replicas.set() & change.new.replicas.set();
+    change.setting.rules.forgets_removed_leader && last_leader.broker().is_none_or(|broker| !remaining.has(broker))
 }
 
 /// `reassigns_from_original`: a reassignment does not wait for the replicas that a later target has dropped.
@@ -97,6 +103,19 @@ pub(super) fn distrusts_unknown_disk(setting: &Setting, image: &Image, broker: u
     setting.rules.lost_disk_leaves_elr && image.partition.is_some_and(|partition| partition.lacks_disk(broker))
 }
 
+/// The broker may have dropped a directory with replicas. The controller does not check that the directory had any.
+pub(super) fn missing_disk_is_unclean(setting: &Setting, before: Set, after: Set) -> bool {
+    setting.rules.missing_disk_is_unclean && !after.covers(before)
+}
+
+/// The replica will start with an empty log if the operator removes its failed directory.
+pub(super) fn offline_replica_leaves_elr(mut change: Change<'_>, broker: u8) -> Change<'_> {
+    if change.setting.rules.offline_replica_leaves_elr {
+        change.unclean = Set::one(broker);
+    }
+    change
+}
+
 /// A replica that moves from an offline directory starts with an empty log. `lost_disk_leaves_elr` includes this fix.
 pub(super) fn recreated_replica_leaves_elr(change: &mut Change<'_>, image: &Image, broker: u8) {
     let rules = &change.setting.rules;
@@ -142,6 +161,11 @@ pub(super) fn reassigns_from_original(change: &mut Change<'_>, adding: Set, remo
     if change.setting.rules.reassigns_from_original {
         (change.new.adding, change.new.removing) = (change.old.adding | adding, removing);
     }
+}
+
+/// The replicas of an earlier request that the new `target` must still wait for.
+pub(super) fn kept_replica_stays_added(setting: &Setting, old: &Partition, target: Set) -> Set {
+    if setting.rules.kept_replica_stays_added { old.adding & target } else { Set::EMPTY }
 }
 
 /// The controller then rejects the proposals that the leader made under the old minimum.

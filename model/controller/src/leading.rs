@@ -147,11 +147,14 @@ impl Brokers {
         log.high_watermark = end;
         let (matched, acknowledged) = (std::mem::take(&mut leader.matched), std::mem::take(&mut leader.waiting));
         out.acks = out.acks | acknowledged;
-        // The waiting fetches return with the new high watermark. A replica can have moved on under a later leader, and
-        // then has a higher one already.
+        // The waiting fetches return with the new high watermark. A replica in another leader epoch ignores them.
+        let epoch = self.broker(id).leader_epoch;
         for follower in matched.iter() {
-            if let Some(log) = &mut self.at(follower).log {
-                log.high_watermark = end.min(log.records.len()).max(log.start).max(log.high_watermark);
+            let follower = self.at(follower);
+            if follower.leader_epoch == epoch
+                && let Some(log) = &mut follower.log
+            {
+                log.high_watermark = end.min(log.records.len()).max(log.start);
             }
         }
         note_acknowledgement(&mut out.labels, acknowledged, self.broker(id).min_isr, &self.latest);

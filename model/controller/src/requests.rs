@@ -72,7 +72,7 @@ impl Quorum {
         }
         // A replica on the failed disk can neither lead nor follow.
         if failed.is_some() && change.old.disk(broker) == failed {
-            self.apply(change.without(broker), labels)?;
+            self.apply(fixes::offline_replica_leaves_elr(change.without(broker), broker), labels)?;
         }
         Ok(())
     }
@@ -95,8 +95,9 @@ impl Quorum {
         assert!(!disks.is_empty(), "a broker starts only with a working disk");
         // The new epoch tells this process from the previous one. It stays fenced until its first heartbeat.
         let registration = &mut self.image.brokers[usize::from(broker)];
+        let lacks_disk = fixes::missing_disk_is_unclean(setting, registration.disks, disks);
         *registration = Registration { epoch: registration.epoch + 1, fenced: true, disks };
-        if !clean || fixes::distrusts_unknown_disk(setting, &self.image, broker) {
+        if !clean || lacks_disk || fixes::distrusts_unknown_disk(setting, &self.image, broker) {
             // The broker may have lost records, so it must not stay eligible. Kafka checks that only with the feature on.
             if self.image.elr {
                 return self.remove_unclean(change, broker, labels);
@@ -172,7 +173,7 @@ impl Quorum {
         self.apply(assignment, labels)?;
         // If the disk's failure was reported first, the controller could not know then that this replica is on it.
         if !self.image.broker(broker).disks.has(disk) {
-            self.apply(change.without(broker), labels)?;
+            self.apply(fixes::offline_replica_leaves_elr(change.without(broker), broker), labels)?;
         }
         Ok(())
     }

@@ -64,6 +64,7 @@ pub struct Bounds {
     pub(crate) acked_records_survive: bool,
     pub(crate) controller: ControllerBudget,
     pub(crate) cluster: ClusterBudget,
+    pub(crate) drops_disks: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -119,13 +120,14 @@ impl Bounds {
             acked_records_survive: false,
             controller: ControllerBudget::default(),
             cluster: ClusterBudget::default(),
+            drops_disks: false,
         }
     }
 
-    /// A second disk matters only if one can fail.
+    /// A second disk matters only if one can fail or be removed.
     #[must_use]
     pub fn disks(&self) -> Set {
-        Set::first(1 + u8::from(self.cluster.disk_failures > 0))
+        Set::first(1 + u8::from(self.cluster.disk_failures > 0 || self.drops_disks))
     }
 }
 

@@ -53,6 +53,7 @@ faults:
   fencing: [fences=1, fences=2]
   crashes: [crashes=1, "crashes=1:lossy=true", "crashes=2:lossy=true"]
   disk failures: [disk_failures=1, disk_failures=2]
+  removals of a broker's other disk: [drops_disks=true]
   ISR shrinks: [shrinks=1, shrinks=2]
   preferred elections: [elections=1]
   DeleteRecords: [deletions=1, deletions=2]

@@ -35,6 +35,7 @@ faults:
   resent proposals: ["start.leader=A:start.isr=A:resends=1", "shrinks=1:resends=2"]
   fetch timeouts: [expires=true]
   eligible leader replicas: [elr=true]
+  writes below the minimum ISR: ["acks_one=true:fenced=A,B,C,D:fences=1"]
   batches of two: ["pairs=A,B,C,D:writes=2"]
   moves between disks: [moves=B, "moves=A,B", "moves=A,B:outages=1"]
   fetches in two steps: [split_fetches=true]

@@ -212,6 +212,18 @@ impl Broker {
         effect.sends.extend(held.answers.iter().map(|(dst, answer)| (*dst, failed(*answer))));
         self.now.fail_over(setting, held, other, &mut effect.labels);
     }
+
+    /// `CoordinatorLoaderImpl` reads to the log end, and the new leader may have fetched more than the high watermark shows.
+    pub(crate) fn fail_over_with_log(&mut self, setting: &Setting, other: bool, effect: &mut Effect) {
+        if let Some(held) = &mut self.held {
+            held.replicated = self.now.persisted();
+        }
+        self.fail_over(setting, other, effect);
+    }
+
+    pub(crate) fn has_waiting_responses(&self) -> bool {
+        self.held.as_ref().is_some_and(|held| !held.answers.is_empty())
+    }
 }
 
 /// Handles an `OffsetFetch`: checks the member, then returns the id of the stored commit, or 0 for none.

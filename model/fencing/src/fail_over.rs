@@ -4,9 +4,9 @@
 //! The coordinator responds to a write once the high watermark has passed it, but returns errors immediately. The model
 //! therefore keeps two copies of its state: the latest one, and the one at the high watermark.
 //!
-//! The high watermark advances to the log end offset in one step. This loses no behaviour, because a partial advance is
-//! equivalent to an advance before the later writes. A fail-over loads the state at the high watermark, and waiting
-//! requests fail with `NOT_COORDINATOR`.
+//! The high watermark advances to the log end offset in one step, because a partial advance is like an advance before the
+//! later writes. In a fail-over, waiting requests fail with `NOT_COORDINATOR`. The new coordinator loads the state at the
+//! high watermark, or with the bound `surviving_writes` also the latest one. The model lacks the states in between.
 
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
@@ -200,7 +200,7 @@ pub fn failed(answer: Msg) -> Msg {
         Msg::CommitAnswer { id, .. } => Msg::CommitAnswer { id, error },
         Msg::TxnAnswer { id, .. } => Msg::TxnAnswer { id, error },
         Msg::FetchAnswer { partition, .. } => Msg::FetchAnswer { partition, id: 0, error },
-        // The marker was lost, and goes back to its sender, which writes it again.
+        // The marker may be lost, so it goes back to its sender, which writes it again.
         Msg::TransactionEnded { commit } => Msg::EndTransaction { commit },
         Msg::Heartbeat(_)
         | Msg::HeartbeatRefusal { .. }

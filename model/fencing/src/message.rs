@@ -195,4 +195,9 @@ pub enum Timer {
     GiveUpCommit,
     /// A consumer retries a rejected or timed-out commit with its latest member epoch.
     Retry,
+    /// Like [`Self::FailOver`], but the new coordinator also has the records above the high watermark.
+    FailOverWithLog {
+        /// True if the new coordinator runs the release in [`super::bounds::Bounds::other`].
+        other: bool,
+    },
 }

@@ -29,7 +29,7 @@ steps! {
     }
     others: Timer::Heartbeat | Timer::Reconcile | Timer::Commit(_) | Timer::GiveUp | Timer::Leave(_) | Timer::Return
         | Timer::Crash | Timer::Restart | Timer::Subscribe(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::End { .. }
-        | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate | Timer::FailOver { .. }
+        | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate | Timer::FailOver { .. } | Timer::FailOverWithLog { .. }
         | Timer::GiveUpCommit | Timer::Retry,
 }
 
@@ -98,7 +98,7 @@ steps! {
         Retry if member && client.refused && client.may_retry(setting) => Some(client.retry());
     }
     others: Timer::Move(_) | Timer::End { .. } | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate
-        | Timer::FailOver { .. },
+        | Timer::FailOver { .. } | Timer::FailOverWithLog { .. },
 }
 
 /// The coordinator receives a request. Returns its response, if it has one, and true if it has rejected the request.
@@ -188,6 +188,11 @@ steps! {
         FailOver { other } if broker.held.is_some() && now.fail_overs < bounds.fail_overs,
             for other in [now.other, !now.other], if other == now.other || bounds.other.is_some()
             => broker.fail_over(setting, other, effect);
+
+        // The new coordinator already has the writes whose responses wait. They take effect, although their requests fail.
+        FailOverWithLog { other } if bounds.surviving_writes && broker.has_waiting_responses() && now.fail_overs < bounds.fail_overs,
+            for other in [now.other, !now.other], if other == now.other || bounds.other.is_some()
+            => broker.fail_over_with_log(setting, other, effect);
     }
     others: Timer::Heartbeat | Timer::Reconcile | Timer::Commit(_) | Timer::Move(_) | Timer::GiveUp | Timer::Leave(_)
         | Timer::Return | Timer::Crash | Timer::Restart | Timer::Subscribe(_) | Timer::Fetch(_) | Timer::Transaction(_)
@@ -207,6 +212,6 @@ steps! {
     }
     others: Timer::Heartbeat | Timer::Reconcile | Timer::Commit(_) | Timer::Move(_) | Timer::GiveUp | Timer::Leave(_)
         | Timer::Return | Timer::Crash | Timer::Restart | Timer::Subscribe(_) | Timer::Fetch(_) | Timer::Transaction(_)
-        | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate | Timer::FailOver { .. }
+        | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate | Timer::FailOver { .. } | Timer::FailOverWithLog { .. }
         | Timer::GiveUpCommit | Timer::Retry,
 }

@@ -140,9 +140,12 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
             // This epoch applies only if another revocation follows at once. Raising it fences commits for the
             // partitions just released. Since 4.2 it is kept (KAFKA-19974), so those commits still pass the commit
             // check.
+            // If targets can be delayed, a smaller subscription starts a revocation without a new one. The target's
+            // epoch must then stay above the member's, because reaching it is what fences the last revocation.
+            let has_room = !rules.assignment_delay || member.epoch + 1 < inputs.epoch;
             let epoch = match rules.unrevoked_exit {
-                UnrevokedExit::EpochBumped => member.epoch + 1,
-                UnrevokedExit::EpochKept => member.epoch,
+                UnrevokedExit::EpochBumped if has_room => member.epoch + 1,
+                UnrevokedExit::EpochBumped | UnrevokedExit::EpochKept => member.epoch,
             };
             next(setting, rules, member, epoch, inputs, labels)
         }

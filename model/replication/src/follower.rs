@@ -187,9 +187,7 @@ impl Handler<'_> {
             return;
         }
         let rules = *self.setting.rules(self.me);
-        // One rule stands for both fixes to late fetch responses, KAFKA-18991 and KAFKA-18723.
-        let stops_at_later_epoch =
-            rules.truncation == TruncationRule::OnFetch && rules.late_answer == LateAnswer::ByOffsetAndEpoch;
+        let stops_at_later_epoch = rules.truncation == TruncationRule::OnFetch && rules.stops_at_later_epoch;
         let mut last = None;
         if !self.takes_first_batch(records) {
             return;

@@ -3,12 +3,23 @@
 //! See `docs/protocols/replication.md` 2.10, and Kafka's `ReplicaAlterLogDirsThread` and
 //! `Partition#maybeReplaceCurrentWithFutureReplica`.
 //!
-//! Its fetcher makes local calls instead of requests, so each iteration is one step. In every leader epoch, it first
-//! looks up the end of its latest epoch in the current replica. When the current replica truncates, it also *marks* the
-//! future replica for truncation, unless that replica's disk is offline. A broker with a future replica never crashes
-//! in this model.
+//! Its fetcher makes local calls instead of requests. In every leader epoch, it first looks up the end of its latest
+//! epoch in the current replica. When the current replica truncates, it also *marks* the future replica for truncation,
+//! unless that replica's disk is offline. A broker with a future replica never crashes in this model.
+//!
+//! In Kafka 4.4, one step reads a batch, appends it and swaps the logs. That is atomic only because of the fetcher's
+//! `partitionMapLock`, which the mark takes too. A mark before the append discards the batch, and a later one keeps the
+//! current log from growing again before the swap. A design without the mark, or one that relies on the fetch to find a
+//! divergence, takes two steps, and the current log can change between them:
+//!
+//! ```text
+//! step                                 current  future
+//! the fetcher reads a batch            e0
+//! the follower truncates and fetches   e1
+//! the fetcher appends the batch        e1       e0       equal log ends, so the stale copy replaces the log
+//! ```
 
-use fencepost_fixtures::variants::{FutureReplica, MovedEpoch};
+use fencepost_fixtures::variants::{FutureReplica, FutureSwap, FutureUnknownEpoch, MovedEpoch};
 use serde::{Deserialize, Serialize};
 
 use super::broker::Handler;
@@ -16,6 +27,7 @@ use super::epochs::{EpochEnd, Epochs};
 use super::labels::Label;
 use super::log::{Log, Offset, Record, UNDEFINED};
 use super::mutant::Mutant;
+use super::setting::splits_copy;
 use super::truncation::Replica;
 
 /// The status of a future replica's disk.
@@ -27,6 +39,15 @@ pub enum Disk {
     Here,
     /// The future replica's disk is offline.
     Away,
+}
+
+/// What the future replica's fetcher has read from the current replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct LocalFetch {
+    /// At most one batch.
+    pub batch: Log,
+    /// The current replica's high watermark.
+    pub high: Offset,
 }
 
 /// The state of a broker's future replica.
@@ -49,6 +70,8 @@ pub struct Future {
     pub moves: u8,
     /// The number of times that the disk has gone offline.
     pub outages: u8,
+    /// The batch that the fetcher has read and not yet appended, in a design that takes two steps for that.
+    pub fetched: Option<LocalFetch>,
 }
 
 impl Future {
@@ -64,13 +87,14 @@ impl Future {
             fallback: 0,
             moves: 0,
             outages: 0,
+            fetched: None,
         }
     }
 }
 
 impl Future {
     /// True if an append has failed. Its fetcher then drops the partition until the next leader epoch.
-    fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.fallback == UNDEFINED
     }
 }
@@ -86,9 +110,16 @@ impl Handler<'_> {
 
     /// Makes the future replica check for divergence again, after a new leader epoch or a disk outage.
     pub(super) fn renew_future(&mut self) {
-        let asks = self.setting.rules(self.me).future_replica != FutureReplica::CurrentsOffset;
         let future = &mut self.broker.future;
-        if future.disk == Disk::Here && asks {
+        // The fetcher ignores a response from an earlier leader epoch.
+        future.fetched = None;
+        let truncates_first = match self.setting.rules(self.me).future_replica {
+            FutureReplica::Asks | FutureReplica::AsksOnce => true,
+            FutureReplica::CurrentsOffset => false,
+            // Records without an epoch cannot be compared, so only those below the high watermark stay.
+            FutureReplica::OnFetch => future.epochs.is_empty() && future.log.end > 0,
+        };
+        if future.disk == Disk::Here && truncates_first {
             (future.truncating, future.fallback) = (true, future.high);
         } else if future.has_failed() {
             future.fallback = 0;
@@ -103,6 +134,7 @@ impl Handler<'_> {
         }
         let offset = if future.truncating { future.fallback } else { future.log.end };
         (future.truncating, future.fallback) = (true, offset.min(to));
+        future.fetched = None;
         self.mark(Label::FutureMarked);
     }
 
@@ -111,6 +143,7 @@ impl Handler<'_> {
         self.mark(Label::FutureAway);
         let future = &mut self.broker.future;
         (future.disk, future.truncating, future.fallback) = (Disk::Away, false, 0);
+        future.fetched = None;
         future.outages += 1;
     }
 
@@ -121,7 +154,7 @@ impl Handler<'_> {
         self.renew_future();
     }
 
-    /// Runs one iteration of the future replica's fetcher. It either truncates, or copies a batch and replaces the
+    /// Takes one step of the future replica's fetcher. It either truncates, or copies a batch and replaces the
     /// current replica if it has caught up.
     pub(crate) fn copy(&mut self) {
         if self.broker.future.has_failed() {
@@ -129,6 +162,17 @@ impl Handler<'_> {
         }
         if self.broker.future.truncating {
             self.truncate_future();
+            return;
+        }
+        if let Some(fetch) = self.broker.future.fetched.take() {
+            self.append_and_swap(fetch);
+            return;
+        }
+        let rules = self.setting.rules(self.me);
+        if rules.future_replica == FutureReplica::OnFetch
+            && let Some(to) = self.divergence_of_future()
+        {
+            self.cut_future(to);
             return;
         }
         let end = self.broker.log.end;
@@ -143,17 +187,41 @@ impl Handler<'_> {
             self.broker.future.fallback = UNDEFINED;
             return;
         }
-        self.copy_batch();
-        if self.broker.future.log.end == self.broker.log.end {
-            self.replace();
+        let fetch = self.read_batch();
+        if splits_copy(rules) {
+            self.broker.future.fetched = Some(fetch);
+        } else {
+            self.append_and_swap(fetch);
         }
+    }
+
+    /// Checks the future replica's latest epoch, as a leader checks a follower's (`Partition#readRecords`). Returns the
+    /// offset to truncate to, or `None` if the fetch gets records.
+    fn divergence_of_future(&mut self) -> Option<Offset> {
+        let Future { log, epochs, high, .. } = self.broker.future;
+        let (latest, start) = self.usable(epochs).iter().next_back()?;
+        let reply = self.own_epoch_end(latest);
+        if reply.end == UNDEFINED {
+            // The current replica has lost that epoch, and has no later one yet.
+            return Some(match self.setting.rules(self.me).future_unknown_epoch {
+                // If the current log is at least as long, this removes nothing, and the next fetch fails too.
+                FutureUnknownEpoch::OutOfRange => self.broker.log.end,
+                FutureUnknownEpoch::Removed => start,
+            });
+        }
+        if reply.epoch == latest && reply.end >= log.end {
+            return None;
+        }
+        let (to, _) = self.choose_truncation(Replica { end: log.end, fallback: high, high, epochs }, reply);
+        Some(to)
     }
 
     fn truncate_future(&mut self) {
         let Future { log, epochs, high, fallback, .. } = self.broker.future;
         let rule = self.setting.rules(self.me).future_replica;
+        let asks = matches!(rule, FutureReplica::Asks | FutureReplica::AsksOnce);
         let latest = self.usable(epochs).latest();
-        let (to, finished) = if rule == FutureReplica::CurrentsOffset || latest == UNDEFINED {
+        let (to, finished) = if !asks || latest == UNDEFINED {
             (fallback, true)
         } else {
             let reply = self.own_epoch_end(latest);
@@ -181,26 +249,40 @@ impl Handler<'_> {
         }
     }
 
-    fn copy_batch(&mut self) {
-        let current = self.broker.log;
-        let from = self.broker.future.log.end;
-        let mut last = None;
-        for (offset, record) in current.iter().filter(|(offset, _)| *offset >= from) {
-            let next_batch = last.is_some() && !record.continues();
-            if next_batch {
-                break;
-            }
-            self.append_future(offset, record);
-            last = Some(record);
+    /// Reads the current replica's first batch after the future replica's log end.
+    fn read_batch(&self) -> LocalFetch {
+        let mut batch = self.broker.log.from(self.broker.future.log.end);
+        let second = batch.iter().filter(|(_, record)| !record.continues()).nth(1);
+        if let Some((base, _)) = second {
+            batch.cut(base);
         }
-        if last.is_some() {
+        LocalFetch { batch, high: self.broker.high }
+    }
+
+    /// `ReplicaAlterLogDirsThread#processPartitionData`.
+    fn append_and_swap(&mut self, LocalFetch { batch, high }: LocalFetch) {
+        for (offset, record) in batch.iter() {
+            self.append_future(offset, record);
             self.mark(Label::FutureCopies);
         }
-        let high = self.broker.high;
         let future = &mut self.broker.future;
         // Mutant: `FutureHighUnbounded` takes a high watermark that can be above the future replica's log end.
         let bound = if self.setting.bugs.has(Mutant::FutureHighUnbounded) { high } else { future.log.end };
         future.high = high.min(bound);
+        if self.has_caught_up() {
+            self.replace();
+        }
+    }
+
+    /// `Partition#runCallbackIfFutureReplicaCaughtUp`. It holds the write lock of `leaderIsrUpdateLock` until the swap is
+    /// done, so the current log cannot change in between.
+    fn has_caught_up(&self) -> bool {
+        let (current, future) = (&self.broker.log, &self.broker.future.log);
+        let last_epoch = |log: &Log| log.iter().last().map(|(_, record)| record.epoch());
+        match self.setting.rules(self.me).future_swap {
+            FutureSwap::EndOffset => future.end == current.end,
+            FutureSwap::EndOffsetAndEpoch => future.end == current.end && last_epoch(future) == last_epoch(current),
+        }
     }
 
     fn append_future(&mut self, offset: Offset, record: Record) {
@@ -222,10 +304,17 @@ impl Handler<'_> {
         let Future { log, mut epochs, moves, outages, .. } = self.broker.future;
         // No record carries an empty epoch to the future replica. Kafka loses it, so a leader then cannot look up its
         // followers' latest epoch (KAFKA-15608).
-        let keeps = self.setting.rules(self.me).moved_epoch == MovedEpoch::Kept;
-        let latest = if keeps { self.broker.epochs.iter().next_back() } else { None };
-        if let Some((epoch, start)) = latest.filter(|(_, start)| *start == log.end) {
-            self.cache_epoch_in(&mut epochs, epoch, start);
+        let rule = self.setting.rules(self.me).moved_epoch;
+        let current = self.broker.epochs;
+        for (epoch, start) in current.iter() {
+            let is_copied = match rule {
+                MovedEpoch::Lost => false,
+                MovedEpoch::Kept => epoch == current.latest() && start == log.end,
+                MovedEpoch::WholeHistory => true,
+            };
+            if is_copied {
+                self.cache_epoch_in(&mut epochs, epoch, start);
+            }
         }
         self.broker.log = log;
         self.broker.epochs = epochs;

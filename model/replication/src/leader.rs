@@ -10,6 +10,7 @@ use fencepost_fixtures::variants::{
 use serde::{Deserialize, Serialize};
 
 use super::Setting;
+use super::bounds::Bounds;
 use super::broker::{Broker, Handler};
 use super::controller::{bit, members};
 use super::epochs::{EpochEnd, Epochs};
@@ -29,11 +30,19 @@ pub(crate) struct ReadFetch {
     pub(crate) answer: Fetched,
     /// The leader's log end offset at the read.
     end: Offset,
+    /// The leader's epoch at the read.
+    leader_epoch: Epoch,
     /// True if the leader has discarded the follower's `Replica` object since the read.
     pub(crate) is_orphan: bool,
 }
 
 impl Broker {
+    /// True if the leader's ISR is too small for `acks=all`. A write then has `acks=1`, and its response promises nothing.
+    #[must_use]
+    pub fn is_below_minimum(&self, bounds: &Bounds) -> bool {
+        self.isr.count_ones() < bounds.effective_min_isr()
+    }
+
     /// Handles a client's `ListOffsets` request for the latest offset at the leader. `None` is `OFFSET_NOT_AVAILABLE`.
     pub(super) fn handle_latest_offset(&self, setting: &Setting) -> Option<Offset> {
         // A new leader's high watermark lags, so it withholds the latest offset until it reaches the epoch start (KIP-207).
@@ -174,7 +183,10 @@ impl Handler<'_> {
 
     fn read_fetch(&mut self, from: u8, sent: Sent, broker_epoch: u8) -> ReadFetch {
         let answer = self.read(from, sent);
-        ReadFetch { from, sent, broker_epoch, answer, end: self.broker.log.end, is_orphan: false }
+        // Only one rule reads the epoch, so storing it otherwise would only add states.
+        let is_rechecked = self.setting.rules(self.me).rechecks_fetch_epoch;
+        let leader_epoch = if is_rechecked { self.broker.leader_epoch } else { UNDEFINED };
+        ReadFetch { from, sent, broker_epoch, answer, end: self.broker.log.end, leader_epoch, is_orphan: false }
     }
 
     pub(crate) fn finish_fetch(&mut self, fetch: ReadFetch) {
@@ -252,6 +264,9 @@ impl Handler<'_> {
     fn update_follower(&mut self, fetch: ReadFetch) -> Result<(), Refusal> {
         let ReadFetch { from, sent: Sent { offset, .. }, end, broker_epoch, .. } = fetch;
         assert!(from != self.me, "a leader is not its own follower");
+        if self.setting.rules(self.me).rechecks_fetch_epoch && fetch.leader_epoch != self.broker.leader_epoch {
+            return Err(Refusal::NotLeaderOrFollower);
+        }
         let place = usize::from(from);
         // A fetch from before the follower's last restart must not count, because the restart may have lost records.
         // The check skips fenced brokers, for which `MetadataCache#getAliveBrokerEpoch` returns no epoch.
@@ -509,7 +524,9 @@ impl Handler<'_> {
             broker.written += 1;
         }
         let end = self.broker.log.end;
-        self.broker.waiting |= super::broker::below(end) & !super::broker::below(end - 1);
+        if !self.broker.is_below_minimum(&self.setting.bounds) {
+            self.broker.waiting |= super::broker::below(end) & !super::broker::below(end - 1);
+        }
         if self.maybe_raise_high() {
             self.mark(Label::AckedAtOnce);
         }

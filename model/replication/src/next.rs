@@ -67,7 +67,7 @@ steps! {
             for &image in log.iter().filter(|image| can_apply(me, broker, image)).take(bounds.batch.into())
             => it.apply(&image);
 
-        // A client produces a record with `acks=all`.
+        // A client produces a record with `acks=all`, or with `acks=1` if the ISR is too small for that.
         Produce if !is_among(bounds.pairs) && may_append(bounds, me, broker, 1) => it.produce(1);
 
         // The follower's back-off ends, and it sends its next request.
@@ -200,12 +200,12 @@ pub(crate) fn can_apply(me: u8, broker: &Broker, image: &Image) -> bool {
     broker.up && image.index > broker.index && image.broker_epochs[usize::from(me)] == broker.broker_epoch
 }
 
-/// True if the broker leads with a large enough ISR, and the bounds leave room for a batch of this size.
+/// True if the broker leads with a large enough ISR for its producers, and the bounds leave room for a batch of this size.
 #[inline]
 fn may_append(bounds: &Bounds, me: u8, broker: &Broker, records: u8) -> bool {
     let budget = bounds.writes[usize::from(me)] + if me == bounds.start.leader { bounds.start.records } else { 0 };
     broker.leads()
-        && broker.isr.count_ones() >= bounds.effective_min_isr()
+        && (bounds.acks_one || !broker.is_below_minimum(bounds))
         && broker.written + records <= budget
         && broker.log.end + records.cast_signed() <= bounds.offsets.cast_signed()
         && broker.log.has_room_for(records)

@@ -110,7 +110,12 @@ impl Handler<'_> {
         }
         // Kafka marks the future replica only after the final truncation. With truncation on fetch, the next fetch can
         // succeed instead, and the future replica keeps the removed records (docs/findings/stale-future-replica.md).
-        if finished || self.setting.rules(self.me).future_mark == FutureMark::EveryTruncation {
+        let marks = match self.setting.rules(self.me).future_mark {
+            FutureMark::CompleteTruncation => finished,
+            FutureMark::EveryTruncation => true,
+            FutureMark::Never => false,
+        };
+        if marks {
             self.mark_future(on);
         }
         on

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use fencepost_bugs::Bug;
-use fencepost_bugs::design::{harm_of, is_part_of};
+use fencepost_bugs::design::is_part_of;
+use fencepost_bugs::{Bug, Cost};
 use fencepost_engine::keys::text;
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
@@ -150,8 +150,8 @@ impl Repair {
     }
 
     /// The worse bug that the change adds, if it is no safe fix. It then only serves to recognise a cause.
-    pub(crate) fn harm(&self) -> Option<&'static str> {
-        if let Self::Rule { key, value, .. } = self { harm_of(key, value) } else { None }
+    pub(crate) fn harm(&self) -> Option<&'static Cost> {
+        if let Self::Rule { key, value, .. } = self { Cost::forbidding(key, value) } else { None }
     }
 
     pub(crate) fn changes(&self, rule: &str) -> bool {

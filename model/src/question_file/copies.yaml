@@ -15,3 +15,12 @@
 - {printed_until: 0.1.3, model: compaction, from: 0.11.0.1, before: 2.0.0, rule: [kafka_7385, present]}
 - {printed_until: 0.1.1, model: controller, from: 3.6.0, before: 3.8.0, rule: [kafka_19975, present]}
 - {printed_until: 0.1.1, model: fencing, from: 4.2.2, before: 4.3.0, rule: [kafka_20634, present]}
+
+# These rules can lose records that Kafka keeps.
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [added_leaves_elr, "true"]}
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [clearing_keeps_one_eligible, "true"]}
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [disk_failure_delays_unfencing, "true"]}
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [minimum_raises_epoch, "true"]}
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [offline_replica_is_ineligible, "true"]}
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [reassigns_from_original, "true"]}
+- {printed_until: 0.2.0, model: controller, variants: [fixed], rule: [recreated_replica_leaves_elr, "true"]}

@@ -4,8 +4,7 @@ use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
-use fencepost_bugs::Bug;
-use fencepost_bugs::design::harm_of;
+use fencepost_bugs::{Bug, Cost, PendingChange};
 use fencepost_engine::keys::text;
 use fencepost_engine::protocol::Walks;
 use fencepost_registry::Registry;
@@ -222,9 +221,11 @@ impl Overrides {
 /// A flag cannot apply a bug's fix if the rule that removes the bug adds a worse one. In a file, the name stands for that rule.
 pub(crate) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliError> {
     let applied = rules.iter().filter(|(_, value)| value.eq_ignore_ascii_case("applied"));
-    for fix in applied.flat_map(|(name, _)| Bug::among(Bug::of_kafka(), name)) {
+    // Kafka's own change is there to be reviewed.
+    let ours = applied.filter(|(name, _)| PendingChange::named(name).is_none());
+    for fix in ours.flat_map(|(name, _)| Bug::among(Bug::of_kafka(), name)) {
         if let Some((key, value, harm)) =
-            fix.fixed_rules().find_map(|(key, value)| Some((key, value, harm_of(key, value)?)))
+            fix.fixed_rules().find_map(|(key, value)| Some((key, value, Cost::forbidding(key, value)?)))
         {
             return Err(CliError::Invalid(format!(
                 "{} has no fix to apply. {harm}. To try that rule, use --rule {key}={value}",

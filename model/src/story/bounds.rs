@@ -320,6 +320,7 @@ impl Needs<'_> {
             self.at_least("fetches", if self.mentions("fetch fetch_reply") { PER_CLIENT } else { 0 }),
             self.at_least("transactions", self.all("txn_commit")),
             self.at_least("fail_overs", self.all("fail_over")),
+            flag("surviving_writes", self.count("fail_over", &["whole"]) > 0),
             self.at_least("sessions", self.count("expire", &["session"])),
             self.at_least("rebalances", self.count("expire", &["rebalance"])),
             most("leaves", "leave", &[]),

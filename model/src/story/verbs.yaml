@@ -118,7 +118,9 @@ fencing:
     subscribe: {takes: {member: =a, topics: t u both}, does: "Member a changes its subscription."}
     expire: {takes: {member: a b c, timer: =session rebalance}, does: "A member's timeout expires at the coordinator."}
     time_out: {takes: {member: a b c, request: =heartbeat commit}, does: "A member stops waiting for a response. The request can still arrive."}
-    fail_over: {takes: {release: =same other}, does: "Another broker becomes the coordinator."}
+    fail_over:
+      takes: {release: =same other, log: =replicated whole}
+      does: Another broker becomes the coordinator. With the `whole` log, the writes of the waiting requests survive, although those requests fail.
     heartbeat: {takes: *member, when: routine, does: "A member sends a heartbeat."}
     reconcile: {takes: *member, when: routine, does: "A member revokes and takes partitions."}
     fetch: {takes: {member: a b c, partition: "t-0 t-1 t-2 t-3 u-0 u-1 u-2 ?"}, when: routine, does: "A member fetches the offset of a new partition. Members do so only in a story with this verb."}

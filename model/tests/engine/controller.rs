@@ -97,7 +97,9 @@ fn one_loss_under_a_minimum_of_two_is_judged_and_has_a_cause() {
 fn a_fix_that_drops_a_complete_replica_does_not_excuse_itself() {
     let folder = Folder::new();
     let bounds = "brokers=2:replicas=2:down=A,B:disk_failures=1:settings=1:acked_records_survive=true";
-    let name = format!("controller/fixed/general:{bounds}:rule.clearing_keeps_last_leader=true");
+    let disks = "rule.disk_failure_delays_unfencing=true:rule.recreated_replica_leaves_elr=true";
+    let clearing = "rule.clearing_keeps_one_eligible=true:rule.clearing_keeps_last_leader=true";
+    let name = format!("controller/fixed/general:{bounds}:{disks}:{clearing}");
     expect(&folder, &format!("show {name} --violates acked-records-survive"), 0, &["No broker has r0 any more"]);
     expect(&folder, &format!("check {name}"), 1, &["acked-records-survive", "fails in 12 steps"]);
 }

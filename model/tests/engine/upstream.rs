@@ -27,6 +27,69 @@ fn a_ticket_is_no_rule_unless_our_rule_does_what_its_change_does() {
     expect(&folder, "check compaction/4.4/general --rule KAFKA-21410=applied --list", 0, &[]);
 }
 
+/// Checks Kafka 4.4.0 in these bounds, which keeps `property`, and then with the changes. Returns true if they keep it too.
+fn keeps(property: &str, bounds: &str, changes: &str) -> bool {
+    let folder = Folder::new();
+    let holds = |changes: &str| {
+        let (_, text) = folder.run(&format!("check {bounds} {changes} --json r.json"));
+        let report = folder.report();
+        let verdicts = report["verdicts"].as_array().unwrap_or_else(|| panic!("{text}"));
+        verdicts.iter().all(|verdict| verdict["name"] != property || verdict["found"] == "holds")
+    };
+    assert!(holds(""), "{bounds}");
+    holds(changes)
+}
+
+const MOVE: &str = "replication/4.4.0/general:start.leader=B:writes=1,1,0,0:chosen=2:moves=B";
+const STALLED_MOVE: &str = "replication/4.4.0/general:writes=1,1,0,0:chosen=2:moves=B:rule.moved_epoch=kept";
+
+#[test]
+fn without_the_mark_a_move_between_disks_loses_a_record_unless_the_swap_compares_epochs() {
+    let change = "--rule KAFKA-18477=applied";
+    assert!(!keeps("no-acked-record-lost", MOVE, change));
+    assert!(keeps("no-acked-record-lost", MOVE, &format!("{change} --rule future_swap=end-offset-and-epoch")));
+}
+
+#[test]
+fn without_the_mark_a_move_between_disks_stalls_unless_an_unknown_epoch_is_removed() {
+    let change = "--rule KAFKA-18477=applied --rule future_swap=end-offset-and-epoch";
+    assert!(!keeps("replicas-catch-up", STALLED_MOVE, change));
+    assert!(keeps("replicas-catch-up", STALLED_MOVE, &format!("{change} --rule future_unknown_epoch=removed")));
+}
+
+#[test]
+fn distrusting_a_broker_without_its_other_disk_loses_a_record() {
+    assert!(!keeps("leader-has-acked", "controller/4.4.0/other-disk", "--rule PR-24911=applied"));
+    assert!(keeps("leader-has-acked", "controller/4.4.0/other-disk", "--rule offline_replica_leaves_elr=true"));
+}
+
+#[test]
+fn a_static_member_fails_if_its_failed_join_survives_a_fail_over() {
+    let bounds = "general:statics=a,b:outside=1:fail_overs=1";
+    assert!(!keeps("fenced-client-rejoins", &format!("fencing/4.4.0/{bounds}"), "--set surviving_writes=true"));
+    assert!(keeps("fenced-client-rejoins", &format!("fencing/4.4.1/{bounds}"), "--set surviving_writes=true"));
+}
+
+#[test]
+fn every_pending_change_is_a_rule_under_each_of_its_names_and_has_a_review() {
+    let folder = Folder::new();
+    let page = std::fs::read_to_string("../docs/findings/pending-changes.md").expect("the page exists");
+    for change in &release_table().pending {
+        assert!(page.contains(&change.pull_request.to_string()), "{}", change.pull_request);
+        let [key, without, with] = &change.rules[0];
+        let start = format!("check {}/4.4.0/general --print-config", change.protocol);
+        expect(&folder, &start, 0, &[&format!("{key}: {without}")]);
+        for name in change.names() {
+            expect(
+                &folder,
+                &format!("check {}/4.4.0/general --rule {name}=applied --list", change.protocol),
+                0,
+                &[&format!("{key}={with}")],
+            );
+        }
+    }
+}
+
 #[test]
 fn no_finding_is_present_in_a_patch_after_the_last_known_one() {
     let folder = Folder::new();

@@ -1,42 +1,38 @@
 //! The rules that do harm, and planted bugs. The comparison must find each of them.
 
-use fencepost_bugs::Bug;
+use fencepost_bugs::{Bug, Cost};
 use fencepost_engine::comparison::Harmful;
 
 use crate::rules::{patch_rule, rules_of};
 use crate::{compared, comparison, graph};
 
-fn entries() -> Vec<[String; 4]> {
+/// Each configuration with its change and the start of the expected harm: the costs of our rules, and the planted bugs.
+fn entries() -> Vec<[String; 3]> {
+    let costs = Cost::all().iter().filter_map(|cost| {
+        Some([format!("{}/latest/{}", cost.model, cost.bounds.as_ref()?), cost.rule.clone(), cost.harm.clone()?])
+    });
     let text = std::fs::read_to_string("tests/fixes/harmful.txt").expect("the list exists");
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let fields = |line: &str| line.splitn(4, ' ').map(str::to_owned).collect::<Vec<_>>().try_into();
-    lines.map(|line| fields(line).expect("four fields")).collect()
+    let fields = |line: &str| line.splitn(3, ' ').map(str::to_owned).collect::<Vec<_>>().try_into();
+    costs.chain(lines.map(|line| fields(line).expect("three fields"))).collect()
 }
 
-fn is_listed(wanted: &str, model: &str, rule: &str) -> bool {
-    entries().iter().any(|[kind, name, own, _]| kind == wanted && name.starts_with(model) && own == rule)
+/// True for a rule that no patch and no fixed variant may have.
+pub(crate) fn is_unsafe(rule: &str) -> bool {
+    Cost::all().iter().any(|cost| cost.rule == rule && cost.is_unsafe)
 }
 
-/// True for a rule that no patch may have.
-pub(crate) fn has_a_cost(model: &str, rule: &str) -> bool {
-    is_listed("harmful", model, rule) || is_listed("released", model, rule)
-}
-
-/// True if the list gives a reason for this harm of one of our fixes.
+/// True if the table of costs has this harm of one of our fixes.
 pub(crate) fn is_recorded(model: &str, rule: &str, harmful: &Harmful) -> bool {
     let harm = harmful.harm.to_string();
-    entries().iter().any(|[kind, name, own, start]| {
-        ["traded", "hunted"].contains(&kind.as_str())
-            && name.starts_with(model)
-            && own == rule
-            && harm.starts_with(start)
-    })
+    let mut costs = Cost::all().iter().filter(|cost| cost.model == model && cost.rule == rule);
+    costs.any(|cost| cost.harm.as_ref().is_some_and(|start| harm.starts_with(start)))
 }
 
 #[test]
 fn each_listed_change_does_its_harm() {
     let mut missed = Vec::new();
-    for [_, name, change, expected] in entries().into_iter().filter(|[kind, ..]| kind != "hunted") {
+    for [name, change, expected] in entries() {
         let result = match change.strip_prefix('+') {
             Some(mutant) => {
                 let (design, bounds) = name.rsplit_once('/').expect("a configuration");
@@ -57,10 +53,24 @@ fn each_listed_change_does_its_harm() {
 #[test]
 fn no_patch_and_no_fixed_variant_has_a_harmful_rule() {
     for model in crate::MODELS {
-        assert_eq!(rules_of(model, "fixed").iter().find(|rule| is_listed("harmful", model, rule)), None);
+        assert_eq!(rules_of(model, "fixed").iter().find(|rule| is_unsafe(rule)), None);
     }
     for finding in Bug::findings().filter(|one| one.patch.is_some() && one.patch_withdrawn.is_none()) {
-        assert!(patch_rule(finding).is_none_or(|rule| !has_a_cost(finding.protocol, &rule)), "{}", finding.name);
+        assert!(patch_rule(finding).is_none_or(|rule| !is_unsafe(&rule)), "{}", finding.name);
+    }
+}
+
+#[test]
+fn a_rule_that_loses_records_or_needs_one_that_does_is_unsafe() {
+    for cost in Cost::all() {
+        let loses = cost.harm.as_deref() == Some("loses a record") || cost.it.contains("lost records");
+        assert!(cost.is_unsafe || !loses, "{}", cost.rule);
+    }
+    let has_unsafe_rule = |finding: &Bug| patch_rule(finding).is_some_and(|rule| is_unsafe(&rule));
+    for finding in Bug::findings().filter(|finding| finding.rule.is_some()) {
+        let loses = finding.patch_withdrawn.is_some_and(|why| why.contains("lose") || why.contains("Kafka keeps"));
+        let needs_unsafe = finding.patch_needs.iter().filter_map(|name| Bug::named(name)).any(has_unsafe_rule);
+        assert!(has_unsafe_rule(finding) || !(loses || needs_unsafe), "{}", finding.name);
     }
 }
 

@@ -43,7 +43,7 @@ fn compared(name: &str, changes: &str) -> Vec<Harmful> {
 /// No fix may show a cost that is not listed. A fix must have an effect within the bounds that are listed for it, and the
 /// fix of a finding within some of the large ones.
 fn check(model: &str, size: Size) {
-    let fixes: Vec<_> = Fix::all(model).into_iter().filter(|fix| !harmful::has_a_cost(model, &fix.rule)).collect();
+    let fixes: Vec<_> = Fix::all(model).into_iter().filter(|fix| !harmful::is_unsafe(&fix.rule)).collect();
     let (mut failures, mut effects) = (Vec::new(), vec![0; fixes.len()]);
     let (all_bounds, mut states) = (bounds::of(model, size), 0);
     for Bounds { bounds, only } in &all_bounds {

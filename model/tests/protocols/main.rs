@@ -13,6 +13,7 @@ mod mutants;
 mod observers;
 mod own_bounds;
 mod parity;
+mod promises;
 mod random_bounds;
 mod replication_bounds;
 mod replication_moves;

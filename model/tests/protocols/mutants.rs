@@ -96,7 +96,8 @@ fn assert_each_mutant_fails_alone(protocol: &str, mutants: usize) {
     for (row, (variant, rest)) in mutated {
         let (_, bounds) = rest.split_once('/').expect("a name ends with its bounds");
         let control = matrix.row(&format!("{variant}/{bounds}")).expect("a control");
-        assert!(!row.fails.is_empty() && control.fails.is_empty(), "{}", row.configuration);
+        let is_detected = row.fails.keys().any(|property| !control.fails.contains_key(property));
+        assert!(is_detected, "{}", row.configuration);
     }
 }
 

@@ -29,6 +29,10 @@ pub(crate) fn admit(
         };
     };
     let known = draft.group().static_members.get(instance_id).cloned();
+    let takes_other_id = draft.member(member_id).is_some() && known.as_ref() != Some(member_id);
+    if context.rules.refuses_other_instance_id && request.member_epoch == Epoch::JOIN && takes_other_id {
+        return Err(ErrorCode::InvalidRequest);
+    }
     match known {
         None if request.member_epoch == Epoch::JOIN => Ok(()),
         None => Err(ErrorCode::UnknownMemberId),

@@ -32,6 +32,10 @@ pub struct ControllerFixes {
     pub added_leaves_elr: bool,
     pub recreated_replica_leaves_elr: bool,
     pub clearing_keeps_one_eligible: bool,
+    pub forgets_removed_leader: bool,
+    pub offline_replica_leaves_elr: bool,
+    pub missing_disk_is_unclean: bool,
+    pub kept_replica_stays_added: bool,
 }
 
 /// The part of the controller's state that [`super::election::PartitionState`] and the registrations do not hold.
@@ -166,7 +170,8 @@ impl Controller {
             }
             (Request::Register { broker, unclean, directories }, _) => {
                 let epoch = self.brokers.get(*broker).map_or(0, |known| known.broker_epoch.0).saturating_add(1);
-                self.register(*broker, BrokerEpoch(epoch), *unclean)?;
+                let unclean = *unclean || self.distrusts_directories(*broker, directories);
+                self.register(*broker, BrokerEpoch(epoch), unclean)?;
                 if !directories.is_empty() {
                     self.books.online.insert(*broker, directories.clone());
                 }
@@ -192,6 +197,20 @@ impl Controller {
         Ok(())
     }
 
+    /// True if a registration lacks a directory that was online, and the rules take that for an unclean shutdown. An empty
+    /// list stands for the same directories as before.
+    fn distrusts_directories(&self, broker: BrokerId, listed: &BTreeSet<u8>) -> bool {
+        self.setup.rules.controller.missing_disk_is_unclean
+            && !listed.is_empty()
+            && self.books.online.get(&broker).is_some_and(|online| !online.is_subset(listed))
+    }
+
+    /// The change for a replica whose directory is offline.
+    fn going_offline(&self, broker: BrokerId) -> Change {
+        let lost_disk = self.setup.rules.controller.offline_replica_leaves_elr.then_some(broker);
+        Change { leaving: Some(broker), lost_disk, ..Change::default() }
+    }
+
     /// `ReplicationControlManager#processBrokerHeartbeat`.
     fn heartbeat(&mut self, broker: BrokerId, failed: Option<u8>, is_ready: bool) -> Result<(), ErrorCode> {
         let online = self.books.online.get(&broker).cloned().unwrap_or_default();
@@ -207,7 +226,7 @@ impl Controller {
             if self.books.is_deleted {
                 return Err(ErrorCode::UnknownServerError);
             }
-            changes.push(Change { leaving: Some(broker), ..Change::default() });
+            changes.push(self.going_offline(broker));
         }
         self.commit(&changes)?;
         self.register_change(broker, |known| known.fenced &= !unfences);
@@ -232,7 +251,7 @@ impl Controller {
         let (directory, election) = ((broker, directory), Some(ElectionKind::Any));
         let mut changes = vec![Change { directory: Some(directory), lost_disk, election, ..Change::default() }];
         if self.books.online.get(&broker).is_some_and(|online| !online.contains(&directory.1)) {
-            changes.push(Change { leaving: Some(broker), ..Change::default() });
+            changes.push(self.going_offline(broker));
         }
         self.commit(&changes).map(drop)
     }
@@ -245,7 +264,12 @@ impl Controller {
         }
         let current = self.assignment();
         let ordered = |brokers: Vec<BrokerId>| Vec::from_iter(BTreeSet::from_iter(brokers));
-        let (new, dropped) = (ordered(without(target, &current.replicas)), ordered(without(&current.replicas, target)));
+        let established = if self.setup.rules.controller.kept_replica_stays_added {
+            without(&current.replicas, &current.adding)
+        } else {
+            current.replicas.clone()
+        };
+        let (new, dropped) = (ordered(without(target, &established)), ordered(without(&current.replicas, target)));
         let replicas = [target, &dropped].concat();
         let (adding, removing) = if self.setup.rules.controller.reassigns_from_original {
             (ordered([current.adding, new].concat()), dropped)

@@ -102,6 +102,10 @@ impl Controller {
         if fixes.added_leaves_elr {
             target.elr = without(&target.elr, &without(&assignment.replicas, &before.replicas));
         }
+        let stays = |broker: &BrokerId| before.replicas.contains(broker) && assignment.replicas.contains(broker);
+        if fixes.forgets_removed_leader {
+            target.last_known = target.last_known.filter(stays);
+        }
         self.hold_election(&mut target, change, has_elr)?;
         if fixes.election_completes_reassignment && target.leader.is_some_and(|new| !assignment.removing.contains(&new))
         {
@@ -120,12 +124,14 @@ impl Controller {
         // An ISR change alone keeps the leader epoch, so it does not interrupt followers and clients (KAFKA-15021).
         let drops_replica = !without(&before.replicas, &assignment.replicas).is_empty();
         let leader = Some(target.leader).filter(|leader| *leader != before.leader || drops_replica);
+        let mut last_known = self.next_last_known(leader, &target.isr);
+        if fixes.forgets_removed_leader {
+            let is_replica =
+                |broker: BrokerId| before.replicas.contains(&broker) && assignment.replicas.contains(&broker);
+            last_known = last_known.filter(|stored| stored.is_some_and(is_replica));
+        }
         let record = ChangeRecord {
-            last_known: if has_elr {
-                changed(self.next_last_known(leader, &target.isr), &self.last_known())
-            } else {
-                None
-            },
+            last_known: if has_elr { changed(last_known, &self.last_known()) } else { None },
             leader,
             isr: changed(target.isr, &before.isr),
             elr: changed(target.elr, &before.elr),

@@ -225,7 +225,7 @@ impl Client {
     /// Raises the last seen epoch to one from a commit, a seek or `ListOffsets`
     /// (`Metadata#updateLastSeenEpochIfNewer`). The Java client ignores it before the first metadata arrives.
     fn saw(&mut self, setting: &Setting, epoch: Epoch) {
-        if setting.fenced() && (self.last_seen != UNDEFINED || setting.sees_committed_epoch()) {
+        if setting.fenced() && (self.last_seen != UNDEFINED || setting.rules.keeps_early_epoch) {
             self.last_seen = self.last_seen.max(epoch);
         }
     }

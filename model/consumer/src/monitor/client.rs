@@ -121,7 +121,7 @@ impl Step<'_> {
     fn check_epochs(&self, found: &mut Breaches) {
         // The Java client forgets a committed epoch, its classic seek keeps an older leader, and a recreated topic starts
         // its epochs again.
-        let knows_better = self.setting.sees_committed_epoch()
+        let knows_better = self.setting.rules.keeps_early_epoch
             && !self.setting.rules.classic_seek
             && self.setting.bounds.recreations == 0;
         for request in self.effect.sends.iter().filter(|_| self.setting.fenced()) {

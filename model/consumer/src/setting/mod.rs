@@ -3,7 +3,7 @@
 pub mod bounds;
 pub mod mutant;
 
-use fencepost_fixtures::variants::{Confirmation, ConsumerRules, Detection};
+use fencepost_fixtures::variants::{ConsumerRules, Detection};
 
 use self::bounds::Bounds;
 use self::mutant::Mutant;
@@ -32,12 +32,5 @@ impl Setting {
     #[must_use]
     pub fn leader_detects(&self) -> bool {
         matches!(self.rules.detection, Detection::Leader | Detection::LeaderNotAfterSeek)
-    }
-
-    /// True if a committed offset's epoch sets the last seen epoch even before the first metadata arrives. That is part of
-    /// the stricter confirmation.
-    #[must_use]
-    pub fn sees_committed_epoch(&self) -> bool {
-        self.rules.confirmation == Confirmation::EndOffsetAndEpoch
     }
 }

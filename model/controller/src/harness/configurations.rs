@@ -90,6 +90,11 @@ fn designs(list: &mut List) {
         "replicas=1:brokers=2:min_isr=1:reassignments=1:disk_failures=1",
         "a new replica's disk fails before it is reported",
     );
+    add(
+        "other-disk",
+        "brokers=2:replicas=2:down=B:crashes=1:lossy=true:drops_disks=true",
+        "an eligible replica returns without its other disk, and the leader loses its records",
+    );
     for (name, changes, reason) in IN_BOTH_VARIANTS {
         list.add(Full, name, with(changes)).about(reason).under(&[KAFKA, FIXED]);
     }
@@ -110,7 +115,7 @@ fn planted(list: &mut List) {
     case(
         Mutant::PartitionEpochIgnored,
         "stale-proposal",
-        "replicas=2:min_isr=1:late=A:settings=1:writes=1:shrinks=1",
+        "brokers=3:min_isr=1:late=A:writes=1:shrinks=1:fences=1",
         &["C2"],
     );
     case(Mutant::ElrNotElected, "outage", "down=A,B,C", &["C6"]);
@@ -290,6 +295,9 @@ impl Tunable for Controller {
                 &mut bounds.acked_records_survive,
                 "Also check the property of this name",
             ),
+            Key::flag("drops_disks", &mut bounds.drops_disks, "A broker can restart without its other, empty disk")
+                .fault(Event::DropDisk, "removals of a broker's other disk")
+                .needs(true, "a broker that restarts"),
         ]
     }
 

@@ -37,6 +37,8 @@ pub enum Event {
     MinimumRaised,
     /// A partition stays without a leader, although an eligible replica has just been unfenced. Kafka elects that replica.
     EligibleNotElected,
+    /// A broker registers without one of its disks, but with the one that has the replica.
+    DropDisk,
 }
 
 impl Eventful for Controller {
@@ -79,6 +81,12 @@ pub(super) fn mark_brokers(new: &Brokers, marks: &mut Marks<Event>) {
 
 pub(super) fn mark_quorum(old: &Quorum, new: &Quorum, marks: &mut Marks<Event>) {
     marks.add_if(old.image.elr != new.image.elr, if new.image.elr { Event::SwitchOn } else { Event::SwitchOff });
+    for (id, (before, after)) in (0..).zip(old.image.brokers.iter().zip(&new.image.brokers)) {
+        if after.epoch != before.epoch && !after.disks.covers(before.disks) {
+            let own_disk = old.image.partition.and_then(|partition| partition.disk(id));
+            marks.add_if(own_disk.is_some_and(|disk| after.disks.has(disk)), Event::DropDisk);
+        }
+    }
 }
 
 impl Controller {

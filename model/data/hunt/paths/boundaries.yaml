@@ -1036,16 +1036,6 @@
   - B is elected
   - A runs its local retention
   - A fetches
-- about: 'minimum_raises_epoch: a proposal has the partition epoch from just before the change'
-  configuration: controller/fixed/general:min_isr=1:writes=1:late=A:crashes=1:shrinks=1:settings=1
-  property: C2
-  steps:
-  - the operator sets min.insync.replicas to 2
-  - the controller's update reaches the brokers
-  - a producer sends a record with acks=all to A
-  - A proposes to shrink the ISR to {A}
-  - the controller receives A's proposal of the ISR {A}
-  - the controller's update reaches the brokers
 - about: 'higher_minimum_first: the minimum rises by one'
   configuration: controller/fixed/general:replicas=2:min_isr=1:writes=1:late=A:fences=2:settings=1
   property: C1

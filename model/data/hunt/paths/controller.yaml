@@ -17,7 +17,7 @@
 - about: partition-epoch-ignored
   configuration: controller/fixed+partition-epoch-ignored/stale-proposal
   property: C2
-  path: 0/0/0/1/2/0/0
+  path: 0/1/0/0/0/1/2/3/0/1
 - about: minimum-keeps-elr
   configuration: controller/fixed+minimum-keeps-elr/lowered-minimum
   property: C2

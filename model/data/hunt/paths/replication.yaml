@@ -194,3 +194,7 @@
   configuration: replication/2.2.0/general:start.leader=B:writes=0,1,0,0:chosen=2:moves=B
   property: P1c
   path: 0/0/0/0/0/0/0/1/0/0/0/2/1/2/2/2/0/1
+- about: future_replica=on-fetch
+  configuration: replication/kafka-4.4/general:writes=1,1,0,0:chosen=2:moves=B:rule.future_mark=never:rule.future_replica=on-fetch
+  property: P7a
+  path: 0/0/1/2/1/1/2/1/0/0/1/0/0/1/0/0

@@ -78,7 +78,7 @@ impl Eventful for Fencing {
             Action::Timeout(_, timer) => match timer {
                 Timer::GiveUp => marks.add(Event::HeartbeatTimeout),
                 Timer::GiveUpCommit => marks.add(Event::CommitTimeout),
-                Timer::FailOver { other } => {
+                Timer::FailOver { other } | Timer::FailOverWithLog { other } => {
                     marks.add(Event::FailOver);
                     marks.add_if(*other, Event::FailOverToOtherRelease);
                 }

@@ -56,6 +56,7 @@ fn name(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> Mo
         Some(index) if !bounds.wide_commits => PARTITIONS[place(state, index)],
         _ => "all",
     };
+    let release = |other| if other == state.actors.broker.now.other { "same" } else { "other" };
     match timer {
         Timer::Heartbeat if state.actors.consumers[usize::from(id) - 1].life == Life::Outside => with("join", &[at]),
         Timer::Return => with("join", &[at]),
@@ -79,9 +80,8 @@ fn name(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> Mo
         Timer::Rebalance(slot) => with("expire", &[member(slot), "rebalance"]),
         Timer::Interval => with("interval", &[]).routine(),
         Timer::Replicate => with("replicate", &[]).routine(),
-        Timer::FailOver { other } => {
-            with("fail_over", &[if other == state.actors.broker.now.other { "same" } else { "other" }])
-        }
+        Timer::FailOver { other } => with("fail_over", &[release(other), "replicated"]),
+        Timer::FailOverWithLog { other } => with("fail_over", &[release(other), "whole"]),
     }
 }
 
@@ -168,7 +168,14 @@ fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> O
             ),
             (producer != Stage::Added, Story, "no transaction is open"),
         ]),
-        "fail_over" => Obstacle::first(&[(arguments[0] == "other", Limit, "`set` must name the `other` release")]),
+        "fail_over" => Obstacle::first(&[
+            (
+                arguments[1] == "whole" && !broker.has_waiting_responses(),
+                Limit,
+                "no response waits for the high watermark; `hold: replicate` keeps one waiting",
+            ),
+            (arguments[0] == "other", Limit, "`set` must name the `other` release"),
+        ]),
         "replicate" => Obstacle::first(&[
             (broker.held.is_none(), Limit, "writes wait for replication only in a story with a fail-over"),
             (true, Story, "every record is replicated"),

@@ -27,7 +27,9 @@ pub(crate) fn observe_broker(
     let (mut fetched, mut acknowledged) = (before.fetched, before.acknowledged);
     for partition in before.fetched.iter() {
         let still_counts = match input {
-            Input::Timer(Timer::FailOver { .. }) => fetch_survives(before, &after.now, partition),
+            Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. }) => {
+                fetch_survives(before, &after.now, partition)
+            }
             _ => has_same_owner(setting, before, &after.now, partition),
         };
         if !still_counts {
@@ -43,7 +45,8 @@ pub(crate) fn observe_broker(
             commit.partitions.iter().for_each(|partition| acknowledged[usize::from(partition)] = commit.id);
         }
         // This step sends every waiting response, and `commit-takes-effect` has compared each with the stored offsets.
-        Input::Timer(Timer::Replicate) => acknowledged = before.committed,
+        // A commit that survives a fail-over is as durable, although its client does not know that.
+        Input::Timer(Timer::Replicate | Timer::FailOverWithLog { .. }) => acknowledged = before.committed,
         _ => {}
     }
     (after.now.fetched, after.now.acknowledged) = (fetched, acknowledged);

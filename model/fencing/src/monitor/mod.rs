@@ -12,7 +12,7 @@ mod responses;
 pub(super) use self::history::{observe_broker, observe_consumer, omit_untracked};
 use super::actors::{Actors, Broker, COORDINATOR, Effect, Input, Role};
 use super::coordinator::{Coordinator, Member};
-use super::message::{Heartbeat, Msg};
+use super::message::{Heartbeat, Msg, Timer};
 use super::properties::bit::{S17, S19};
 use super::words;
 use super::{Fencing, Setting, next};
@@ -47,6 +47,14 @@ impl Step<'_> {
 /// The responses that wait for the high watermark.
 fn waiting(broker: &Broker) -> &[(u8, Msg)] {
     broker.held.as_ref().map_or(&[], |held| &held.answers)
+}
+
+/// The state in the log that the next coordinator has after this fail-over.
+pub(crate) fn surviving(broker: &Broker, fail_over: Timer) -> Coordinator {
+    match (&broker.held, fail_over) {
+        (Some(held), Timer::FailOver { .. }) => held.replicated,
+        _ => broker.now,
+    }
 }
 
 /// The response to the request that `after` has just handled. It may still wait for the high watermark.

@@ -48,7 +48,9 @@ impl fmt::Display for Offset {
 impl Step<'_> {
     pub(super) fn check_offsets(&self, found: &mut Breaches) {
         // `rejection-changes-nothing` and `commits-survive-fail-over` judge these steps.
-        if self.effect.refused || matches!(self.input, Input::Timer(Timer::FailOver { .. })) {
+        if self.effect.refused
+            || matches!(self.input, Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. }))
+        {
             return;
         }
         let (old, new, topics) = (&self.before.now, &self.after.now, self.setting.bounds.topics);

@@ -3,7 +3,7 @@
 use fencepost_fixtures::KafkaError;
 
 use super::offsets::Offset;
-use super::{Step, is_in_step, resident, waiting};
+use super::{Step, is_in_step, resident, surviving, waiting};
 use crate::actors::Input;
 use crate::coordinator::{AWAY, Coordinator, Member};
 use crate::fail_over::MISSING;
@@ -77,7 +77,7 @@ impl Step<'_> {
                     self.after.held.as_ref().is_none_or(|held| self.keeps(&self.before.now, &held.replicated));
                 require!(found, S10, is_kept, "The writes are acknowledged, but the replicated state lacks one.");
             }
-            Input::Timer(Timer::FailOver { .. }) => {
+            Input::Timer(timer @ (Timer::FailOver { .. } | Timer::FailOverWithLog { .. })) => {
                 let address = |(dst, msg): &(u8, Msg)| (*dst, exchange(*msg));
                 let is_answered = sent.iter().map(address).eq(waited.iter().map(address)) && waits.is_empty();
                 require!(found, S17, is_answered, "The fail-over does not answer each waiting request exactly once.");
@@ -86,8 +86,7 @@ impl Step<'_> {
                         msg.error() == Some(KafkaError::NotCoordinator) || matches!(msg, Msg::EndTransaction { .. });
                     require!(found, S10, is_retried, "A write is lost, but its client receives: {}.", self.words(msg));
                 }
-                let is_kept =
-                    self.before.held.as_ref().is_none_or(|held| self.keeps(&held.replicated, &self.after.now));
+                let is_kept = self.keeps(&surviving(self.before, timer), &self.after.now);
                 require!(
                     found,
                     S10,

@@ -24,7 +24,8 @@ pub(crate) fn is_owed(timer: Timer, settles: bool) -> bool {
         | Timer::Crash
         | Timer::Subscribe(_)
         | Timer::Move(_)
-        | Timer::FailOver { .. } => !settles,
+        | Timer::FailOver { .. }
+        | Timer::FailOverWithLog { .. } => !settles,
         _ => true,
     }
 }

@@ -1,4 +1,4 @@
-//! The properties that judge commits in flight, such as `no-zombie-commit` (S3, S4, S7, S9 and S11).
+//! The properties that judge commits in flight, such as `no-zombie-commit` (S3, S4, S7, S9, S11, S20 and S21).
 //!
 //! They need no ghost state. Each delivers a commit to a copy of the coordinator, and judges the response.
 //!
@@ -11,7 +11,7 @@ use fencepost_fixtures::variants::ClientRule;
 use super::{State, member_of, now};
 use crate::Fencing;
 use crate::consumer::Life;
-use crate::coordinator::{AWAY, Coordinator};
+use crate::coordinator::{ABSENT, AWAY, Coordinator};
 use crate::fail_over::MISSING;
 use crate::message::{Commit, Msg};
 use fencepost_engine::parts::partitions::Partitions;
@@ -38,6 +38,7 @@ pub(super) enum Offence {
     AfterFetch,
     RemovedMember,
     Released,
+    FormerOwner,
 }
 
 impl Offence {
@@ -60,6 +61,10 @@ impl Offence {
                 }
                 Self::AfterFetch => late(coordinator, commit) && accepted(),
                 Self::RemovedMember => gone(coordinator, commit) && accepted(),
+                Self::FormerOwner => {
+                    is_for_free_partition(coordinator, commit) && accepted()
+                        || owner_that_fences(&world.protocol, coordinator, *found).is_some()
+                }
             }
         })
     }
@@ -78,6 +83,7 @@ pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<
         "S9" => Offence::AfterFetch,
         "S11" => Offence::RemovedMember,
         "S20" => Offence::Released,
+        "S21" => Offence::FormerOwner,
         _ => return None,
     };
     offence.find(world, state)
@@ -110,6 +116,24 @@ pub(crate) fn released(coordinator: &Coordinator, commit: &Commit) -> bool {
 /// True if another member owns one of the commit's partitions.
 pub(crate) fn zombie(coordinator: &Coordinator, commit: &Commit) -> bool {
     coordinator.slots().any(|slot| slot != commit.slot && coordinator.member(slot).owned().meets(commit.partitions))
+}
+
+/// True if the commit has an older member epoch, and a partition that nobody owns. Another member may have owned it since,
+/// and have committed a later offset.
+pub(super) fn is_for_free_partition(coordinator: &Coordinator, commit: &Commit) -> bool {
+    commit.epoch < coordinator.member(commit.slot).epoch
+        && commit.partitions.iter().any(|partition| coordinator.owner(partition).is_none())
+}
+
+/// Returns the new owner of one of the commit's partitions, if the coordinator rejects the commit now, but would accept
+/// it once that owner has left. The commit would then replace that owner's offset.
+pub(crate) fn owner_that_fences(protocol: &Fencing, coordinator: &Coordinator, found: (Commit, bool)) -> Option<u8> {
+    let (commit, _) = found;
+    let owners = commit.partitions.iter().filter_map(|partition| coordinator.owner(partition));
+    owners.filter(|owner| *owner != commit.slot).find(|&slot| {
+        let later = protocol.accepting(coordinator, Msg::Leave { slot, epoch: ABSENT });
+        later.is_some_and(|later| accepts(protocol, &later, found)) && !accepts(protocol, coordinator, found)
+    })
 }
 
 /// True if the member owns all of the commit's partitions, and the commit's epoch lies between each assignment epoch

@@ -13,8 +13,10 @@ use self::convergence::{
 };
 pub use self::convergence::{departed, outsider};
 pub use self::in_flight::commits;
+pub(crate) use self::in_flight::owner_that_fences;
 use self::in_flight::{
-    Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, released, retries, zombie,
+    Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, is_for_free_partition, legal, released,
+    retries, zombie,
 };
 pub use self::in_flight::{culprit, revival};
 pub(crate) use self::progress::FAIRNESS;
@@ -110,9 +112,10 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S18", "outsider-commit-fenced"),
     ("S19", "client-follows-responses"),
     ("S20", "retried-commit-owned"),
+    ("S21", "former-owner-fenced"),
 ];
 
-/// All fencing properties: safety (S1 to S20) and liveness (L1 to L6). The test for quiescence is expensive, so it
+/// All fencing properties: safety (S1 to S21) and liveness (L1 to L6). The test for quiescence is expensive, so it
 /// comes last where it can.
 pub static CLAIMS: &[Claim<Fencing>] = &[
     Claim {
@@ -360,6 +363,15 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
         assumption: "the client retries a rejected commit with its latest epoch, as client-listener does",
         holds: |world, state| Offence::Released.find(world, state).is_none(),
         applies: |world, state| retries(world) && commits(state).any(|(commit, _)| released(now(state), &commit)),
+    },
+    Claim {
+        id: "S21",
+        statement: "a former owner's commit stays rejected after the next owner has left, and one with an older member epoch is rejected while nobody owns the partition",
+        assumption: "",
+        holds: |world, state| Offence::FormerOwner.find(world, state).is_none(),
+        applies: |_, state| {
+            commits(state).any(|(commit, _)| zombie(now(state), &commit) || is_for_free_partition(now(state), &commit))
+        },
     },
 ];
 

@@ -53,7 +53,9 @@ fn changes(protocol: &Fencing, before: &State, action: &ActionOf<Fencing>, after
             }
             violated
         }
-        Action::Timeout(COORDINATOR, Timer::FailOver { .. }) => survived(protocol, before, after),
+        Action::Timeout(COORDINATOR, timer @ (Timer::FailOver { .. } | Timer::FailOverWithLog { .. })) => {
+            survived(protocol, before, *timer, after)
+        }
         Action::Timeout(COORDINATOR, timer) => {
             hand_over(protocol, &old.now, &new.now, None, Some(*timer))
                 | monotonic(&old.now, &new.now, false)
@@ -149,12 +151,13 @@ fn monotonic(old: &Coordinator, new: &Coordinator, leave: bool) -> u32 {
 }
 
 /// Checks `commits-survive-fail-over` (S10) on a fail-over step.
-fn survived(protocol: &Fencing, before: &State, after: &State) -> u32 {
+fn survived(protocol: &Fencing, before: &State, fail_over: Timer, after: &State) -> u32 {
     let setting = &protocol.setting;
     let (old, new) = (now(before), now(after));
-    let Some(held) = &before.actors.broker.held else { return 0 };
-    let log = &held.replicated;
-    let mut holds = old.acknowledged.iter().zip(&new.committed).all(|(id, stored)| *id == 0 || id == stored);
+    let log = &monitor::surviving(&before.actors.broker, fail_over);
+    // If the whole log survives, a later commit can have replaced the acknowledged one.
+    let required = if matches!(fail_over, Timer::FailOver { .. }) { old.acknowledged } else { old.committed };
+    let mut holds = required.iter().zip(&new.committed).all(|(id, stored)| *id == 0 || id == stored);
     for (_, client) in clients(before) {
         let (from, to) = (old.member(client.slot), new.member(client.slot));
         if client.life == Life::Active && client.epoch > 0 && from.epoch != AWAY && to.epoch != AWAY {

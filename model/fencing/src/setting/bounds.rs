@@ -65,6 +65,8 @@ pub struct Bounds {
     pub grip: bool,
     /// A state is quiescent even if the bounds allow further targets, faults or changes of the members.
     pub settles: bool,
+    /// True if a write can survive a fail-over in which its request fails.
+    pub surviving_writes: bool,
 }
 
 impl Bounds {
@@ -98,6 +100,7 @@ impl Bounds {
         max_size: 0,
         grip: false,
         settles: false,
+        surviving_writes: false,
     };
 
     /// Returns the slot of a consumer after `restarts` restarts. A slot is the model's member id, and indexes the

@@ -11,6 +11,7 @@ use super::logs::has_returned;
 use crate::Replication;
 use crate::broker::Broker;
 use crate::controller::{bit, members};
+use crate::future_replica::Disk;
 use crate::log::UNDEFINED;
 use crate::message::Timer;
 use crate::replica_state::Parked;
@@ -176,6 +177,12 @@ pub(super) fn everybody_is_in_sync(state: &State) -> bool {
     let has_caught_up =
         |id: u8| leader(state).is_none_or(|leader| state.actors.brokers()[usize::from(id)].log.end >= leader.log.end);
     live_followers(state).all(|id| state.actors.controller.now.isr & bit(id) != 0 && has_caught_up(id))
+}
+
+/// A broker whose move between disks has not ended, although nothing keeps its fetcher from running. After a failed
+/// append the fetcher waits for the next leader epoch, which only `work-ends` judges.
+pub(crate) fn unfinished_move(state: &State) -> Option<(u8, &Broker)> {
+    state.actors.numbered().find(|(_, one)| one.up && one.future.disk == Disk::Here && !one.future.has_failed())
 }
 
 pub(super) fn has_records(state: &State) -> bool {

@@ -19,7 +19,7 @@ mod steps;
 
 pub use self::convergence::is_quiescent;
 use self::convergence::{all_is_committed, everybody_is_in_sync, has_records, is_led, live_followers, may_commit};
-pub(crate) use self::convergence::{at_rest, is_owed, is_periodic, steps_to_rest};
+pub(crate) use self::convergence::{at_rest, is_owed, is_periodic, steps_to_rest, unfinished_move};
 use self::logs::{
     committed_agree, committed_end, in_sync_agree, in_sync_is_complete, is_covered, latest_is_monotone,
     leader_is_complete, one_writer_per_epoch, pairs,
@@ -257,9 +257,12 @@ pub static CLAIMS: &[Claim<Replication>] = &[
     },
     Claim {
         id: "P7a",
-        statement: "in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader's log end",
+        statement: "in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader's log end, and every move between disks has ended",
         assumption: "the leader is running",
-        holds: |world, state| at_rest(world, state).is_none_or(|rest| !is_led(&rest) || everybody_is_in_sync(&rest)),
+        holds: |world, state| {
+            at_rest(world, state)
+                .is_none_or(|rest| !is_led(&rest) || everybody_is_in_sync(&rest) && unfinished_move(&rest).is_none())
+        },
         applies: |world, state| {
             at_rest(world, state).is_some_and(|rest| is_led(&rest) && live_followers(&rest).next().is_some())
         },

@@ -94,7 +94,7 @@ impl Observed<'_> {
     }
 
     /// Checks that a produce request appended its records and nothing else. Returns the bit of its last offset, or 0 for
-    /// any other input.
+    /// a write with `acks=1` and for any other input.
     fn appended_batch(&self) -> Result<u8, Breach> {
         let size = match self.input {
             Input::Timer(Timer::Produce) => 1,
@@ -113,7 +113,7 @@ impl Observed<'_> {
         if new.log.end != end || new.log.common_end(&old.log) != base || !(base..end).all(is_requested) {
             return Err(Breach::Produce(last, "accepts a write, but does not append exactly the producer's batch"));
         }
-        Ok(1 << last)
+        Ok(if old.is_below_minimum(&self.setting.bounds) { 0 } else { 1 << last })
     }
 
     fn check_responses(&self, effect: &Effect) -> Result<(), Breach> {

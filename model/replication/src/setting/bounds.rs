@@ -105,6 +105,8 @@ pub struct Bounds {
     pub counts_epochs: bool,
     /// A state is quiescent even if the bounds allow further faults and writes.
     pub settles: bool,
+    /// A leader whose ISR is below the minimum still appends, for a producer with `acks=1`.
+    pub acks_one: bool,
 }
 
 impl Bounds {
@@ -147,6 +149,7 @@ impl Bounds {
         idle_checkpoints: false,
         counts_epochs: false,
         settles: false,
+        acks_one: false,
     };
 
     /// [`Self::BASE`] with three brokers and a `min.insync.replicas` of 2.

@@ -3,7 +3,7 @@
 pub mod bounds;
 pub mod mutant;
 
-use fencepost_fixtures::variants::{ReplicationRules, RequestEpoch, TruncationRule};
+use fencepost_fixtures::variants::{FutureMark, FutureReplica, ReplicationRules, RequestEpoch, TruncationRule};
 
 use self::bounds::Bounds;
 use self::mutant::Mutant;
@@ -48,4 +48,10 @@ impl Setting {
 #[must_use]
 pub fn compares(rules: &ReplicationRules) -> bool {
     rules.truncation == TruncationRule::OnFetch || rules.request_epoch == RequestEpoch::Expected
+}
+
+/// True if the future replica's fetcher reads a batch and appends it in two steps. [`crate::future_replica`] has the reason.
+#[must_use]
+pub fn splits_copy(rules: &ReplicationRules) -> bool {
+    rules.future_mark == FutureMark::Never || rules.future_replica == FutureReplica::OnFetch
 }

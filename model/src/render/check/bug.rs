@@ -2,8 +2,7 @@
 
 use std::fmt::Write;
 
-use fencepost_bugs::KafkaRelease;
-use fencepost_bugs::Status;
+use fencepost_bugs::{Cost, KafkaRelease, Status};
 use fencepost_engine::program;
 use fencepost_registry::config::Question;
 use indexmap::{IndexMap, IndexSet};
@@ -279,6 +278,8 @@ impl<'a> Compared<'a> {
                 (_, None) => "No safe fix is known.".to_owned(),
                 (_, Some(fix)) => format!("Its fix is the same design {fix}."),
             });
+            let costs = known.fixed_rules().flat_map(|(key, value)| Cost::of(key, value));
+            sentences.extend(costs.map(|cost| format!("The rule {cost}.")));
             sentences.extend(bug.finding().and_then(withdrawal));
         }
         // With several bugs, the command must show this one.

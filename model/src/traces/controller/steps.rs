@@ -43,7 +43,7 @@ pub(super) fn behaviour(setting: &Setting, requests: &[Step]) -> Behaviour<Repli
             steps.push(step(Control::ExpireSession(name(broker)), &quorum.image, None));
         }
         let update = quorum.handle(setting, as_handled(&quorum.image, request), &mut Labels::default());
-        steps.push(step(control(request, &update.image), &update.image, update.error));
+        steps.push(step(control(request, &update.image, bounds.disks()), &update.image, update.error));
     }
     let configure = Configure {
         brokers: names(Set::first(bounds.replicas)),
@@ -102,7 +102,7 @@ fn step(control: Control, image: &Image, error: Option<Error>) -> trace::Step<Re
     trace::Step { answer, error, ..bare_step(Some(parsed(CONTROLLER)), Operation::Control(control)) }
 }
 
-fn control(request: Step, after: &Image) -> Control {
+fn control(request: Step, after: &Image, first_disks: Set) -> Control {
     let minimum = |value: u8| NonZeroU16::new(value.into()).expect("a minimum is positive");
     match request {
         Step::AlterPartition(proposal) => {
@@ -122,7 +122,7 @@ fn control(request: Step, after: &Image) -> Control {
         Step::Expire(broker) | Step::Fence(broker) => Control::Fence(name(broker)),
         Step::ElectMissing | Step::ElectPreferred => Control::ElectPreferred(ElectLeaders::default()),
         Step::Register { broker, clean, disks } => {
-            let listed = if disks == Set::one(0) { Set::EMPTY } else { disks };
+            let listed = if first_disks.len() == 1 { Set::EMPTY } else { disks };
             Control::Register(Restart { broker: name(broker), unclean: !clean, directories: listed.iter().collect() })
         }
         Step::Stop { broker, .. } => Control::Stop(name(broker)),

@@ -217,6 +217,9 @@ impl Interpreter {
                     self.rules = after_fail_over(self.setting.rules, rules);
                 }
                 let mut held = self.held.take().unwrap_or_else(|| Held::new(&self.coordinator));
+                if fail_over.whole_log {
+                    held.replicated = self.coordinator.persisted();
+                }
                 self.coordinator.take_over(&self.setting, &self.rules, &mut held, &mut reply.labels);
                 let failed = Completion { answer: None, error: Some(KafkaError::NotCoordinator) };
                 reply.completes = self.waiting.drain(..).map(|(id, _)| (id, failed.clone())).collect();

@@ -157,7 +157,7 @@ impl Naming<'_> {
             Timer::Rebalance(slot) => expire(TimerName::Rebalance, Some(self.member(slot)?)),
             Timer::Interval => expire(TimerName::AssignmentInterval, None),
             Timer::Replicate => Operation::Replicate(Replicate { through: None }),
-            Timer::FailOver { other } => {
+            Timer::FailOver { other } | Timer::FailOverWithLog { other } => {
                 let variant = match self.setting.bounds.other {
                     Some(release) if other => Some(released(release)),
                     Some(_) => Some(variant_name(&self.setting.rules)?),
@@ -166,7 +166,8 @@ impl Naming<'_> {
                 // The step names a variant only if the release changes.
                 let same = other == now.actors.broker.now.other;
                 let variant = if same { None } else { variant };
-                Operation::FailOver(FailOver { variant: variant.map(str::to_owned) })
+                let whole_log = matches!(timer, Timer::FailOverWithLog { .. });
+                Operation::FailOver(FailOver { variant: variant.map(str::to_owned), whole_log })
             }
             Timer::Heartbeat
             | Timer::Reconcile

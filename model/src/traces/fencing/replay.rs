@@ -10,7 +10,7 @@ use super::interpreter::{Interpreter, Reply};
 
 /// True if the coordinator with these rules and bugs gives the trace's results.
 pub fn meets(behaviour: &Behaved, rules: FencingRules, bugs: Bugs<Mutant>) -> Result<bool, String> {
-    let over = |operation: &Operation| matches!(operation, Operation::FailOver(FailOver { variant: Some(_) }));
+    let over = |operation: &Operation| matches!(operation, Operation::FailOver(FailOver { variant: Some(_), .. }));
     let mixed = behaviour.steps.iter().any(|step| over(&step.operation));
     let mut interpreter = Interpreter::new(&behaviour.configure, rules, bugs, mixed)?;
     for operation in &behaviour.setup {

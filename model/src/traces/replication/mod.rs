@@ -13,11 +13,12 @@ use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::replication::{Replication as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
-use fencepost_fixtures::variants::Variant;
+use fencepost_fixtures::variants::{FutureSwap, MovedEpoch, Variant};
 use fencepost_fixtures::{Document, KafkaError};
 use fencepost_replication::harness::configurations::rules;
 use fencepost_replication::message::{Election, Timer};
 use fencepost_replication::mutant::Mutant;
+use fencepost_replication::setting::splits_copy;
 use fencepost_replication::{Replication, Setting};
 
 use self::steps::{Choice, Rendering};
@@ -62,6 +63,16 @@ fn begin(world: &World<Replication>) -> Result<(Rendering<'_>, Behaviour<Vocabul
 fn rendered(world: &World<Replication>, walk: &Walk<Replication>) -> Result<Rendered<Vocabulary>, String> {
     if world.protocol.setting.bounds.split_fetches {
         return Err("a trace delivers a fetch in one step, so split_fetches has no traces".to_owned());
+    }
+    let own = world.protocol.setting.rules;
+    if own.iter().any(splits_copy) {
+        return Err("a trace copies a batch to a future replica in one step, so these rules have no traces".to_owned());
+    }
+    if own
+        .iter()
+        .any(|rules| rules.future_swap != FutureSwap::EndOffset || rules.moved_epoch == MovedEpoch::WholeHistory)
+    {
+        return Err("only the model has these rules for a move between disks, so they have no traces".to_owned());
     }
     let (mut rendering, behaviour) = begin(world)?;
     for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {

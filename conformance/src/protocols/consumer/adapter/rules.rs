@@ -37,6 +37,7 @@ pub(crate) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<referenc
             EndOffset, FirstLargerEpoch, Timestamp, Earliest, Latest),
         undefined: same_names!(rules.undefined, UndefinedAnswer => reference::UndefinedAnswer: Truncated, CannotTell),
         classic_seek: rules.classic_seek,
+        keeps_early_epoch: rules.keeps_early_epoch,
         bugs: checked_bugs(variant, mutant)?,
     })
 }

@@ -95,6 +95,7 @@ fn rules_of(table: Table) -> Rules {
             PreferredAssignor::WaitsForBump
         },
         assignment_delay: fencing.assignment_delay && release.assignment_delay,
+        refuses_other_instance_id: own.refuses_other_instance_id,
         repeated_static_join: fencing.static_rejoin == StaticRejoin::Accepted,
         ownership_while_behind: fencing.current_epoch == CurrentEpoch::CheckedWhileBehind,
         ownership_while_revoking: fencing.current_epoch == CurrentEpoch::CheckedWhileRevoking,

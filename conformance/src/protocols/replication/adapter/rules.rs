@@ -3,11 +3,10 @@
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::controller::ControllerRules;
 use fencepost_fixtures::variants::gaps::GapRules;
-use fencepost_fixtures::variants::reference::FollowerRules;
 use fencepost_fixtures::variants::tiering::TieringRules;
 use fencepost_fixtures::variants::{
-    AnsweredEpoch, BatchCut, EpochMark, FutureMark, FutureReplica, KnownRecord, LateAnswer, MovedEpoch, RemoteState,
-    ReplicationRules, RequestEpoch, TruncationRule, WatermarkCheck,
+    AnsweredEpoch, BatchCut, EpochMark, FutureMark, FutureReplica, FutureSwap, KnownRecord, LateAnswer, MovedEpoch,
+    RemoteState, ReplicationRules, RequestEpoch, TruncationRule, WatermarkCheck,
 };
 use fencepost_reference::bugs::Bugs;
 use fencepost_reference::replica::administration::ControllerFixes;
@@ -27,8 +26,6 @@ struct Table {
     #[serde(flatten)]
     shared: ReplicationRules,
     #[serde(flatten)]
-    follower: FollowerRules,
-    #[serde(flatten)]
     gaps: GapRules,
     #[serde(flatten)]
     controller: ControllerRules,
@@ -38,7 +35,16 @@ struct Table {
 
 fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
     static DESIGNS: Designs<Table> = Designs::new(Protocol::Replication);
-    DESIGNS.rules(variant.unwrap_or(DEFAULT))
+    let table = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
+    let rules = &table.shared;
+    if rules.future_replica == FutureReplica::OnFetch
+        || rules.future_mark == FutureMark::Never
+        || rules.future_swap != FutureSwap::EndOffset
+        || rules.moved_epoch == MovedEpoch::WholeHistory
+    {
+        return Err(Unavailable::Variant("only the model has these rules for a move between disks".to_owned()));
+    }
+    Ok(table)
 }
 
 /// The rules of `variant`, with the mutant `slip`.
@@ -106,10 +112,14 @@ fn of_controller(rules: ControllerRules, shared: &ReplicationRules) -> Controlle
         added_leaves_elr: rules.added_leaves_elr,
         recreated_replica_leaves_elr: rules.recreated_replica_leaves_elr,
         clearing_keeps_one_eligible: rules.clearing_keeps_one_eligible,
+        forgets_removed_leader: rules.forgets_removed_leader,
+        offline_replica_leaves_elr: rules.offline_replica_leaves_elr,
+        missing_disk_is_unclean: rules.missing_disk_is_unclean,
+        kept_replica_stays_added: rules.kept_replica_stays_added,
     }
 }
 
-/// `follower_state` is left out: it needs a fetch of two steps, which no trace has.
+/// `follower_state` and `rechecks_fetch_epoch` are left out: they need a fetch of two steps, which no trace has.
 fn of_table(table: &Table) -> reference::Rules {
     use EpochRequestVersion::{V0, V1, V2, V3, V4};
     let rules = &table.shared;
@@ -150,7 +160,7 @@ fn of_table(table: &Table) -> reference::Rules {
             LateAnswer::ByOffset => reference::ReplyMatch::Offset,
             LateAnswer::ByOffsetAndEpoch => reference::ReplyMatch::OffsetAndEpoch,
         },
-        appended: if table.follower.stops_at_later_epoch && rules.truncation == TruncationRule::OnFetch {
+        appended: if rules.stops_at_later_epoch && rules.truncation == TruncationRule::OnFetch {
             reference::Appended::UpToOwnEpoch
         } else {
             reference::Appended::All
@@ -172,6 +182,7 @@ fn of_table(table: &Table) -> reference::Rules {
             FutureReplica::Asks => reference::FutureReplica::EpochExchange,
             FutureReplica::CurrentsOffset => reference::FutureReplica::MarkOnly,
             FutureReplica::AsksOnce => reference::FutureReplica::LeaderOffset,
+            FutureReplica::OnFetch => unreachable!("`find` refuses this rule"),
         },
         keeps_empty_epoch: rules.moved_epoch == MovedEpoch::Kept,
         marks_every_truncation: rules.future_mark == FutureMark::EveryTruncation,

@@ -83,6 +83,7 @@ fn request(step: Step, image: &Image, brokers: &Brokers) -> String {
             let disk = match brokers.broker(broker) {
                 one if one.failed && one.disks.covers(disks) => " without its failed disk",
                 one if one.failed => " with a new disk",
+                one if one.disks != disks => " without its other, empty disk",
                 _ => "",
             };
             let shutdown = if clean { "a clean" } else { "an unclean" };

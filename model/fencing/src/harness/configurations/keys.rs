@@ -98,6 +98,12 @@ impl Tunable for Fencing {
                 &mut bounds.settles,
                 "Convergence is checked at rest, even if further events are allowed",
             ),
+            Key::flag(
+                "surviving_writes",
+                &mut bounds.surviving_writes,
+                "A write can survive a fail-over that fails its request",
+            )
+            .only_with("fail_overs"),
         ]
     }
 

@@ -64,9 +64,13 @@ pub(super) fn larger(list: &mut List) {
         list.add(Smoke, "static-restart", Bounds { statics: 1, restarts: 1, leaves: 1, ..SMALL })
             .about("a static member leaves temporarily and rejoins with a new member id")
             .under(&[variant]);
-        list.add(Smoke, "fail-over", Bounds { fail_overs: 1, topics: ONE_PARTITION, targets: 1, ..Bounds::BASE })
-            .about("the coordinator fails over and loses the records above the high watermark")
-            .under(&[variant]);
+        list.add(
+            Smoke,
+            "fail-over",
+            Bounds { fail_overs: 1, surviving_writes: true, topics: ONE_PARTITION, ..ONE_TARGET },
+        )
+        .about("the coordinator fails over, with or without the records above the high watermark")
+        .under(&[variant]);
     }
     spent(list);
     faults(list);

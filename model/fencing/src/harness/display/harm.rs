@@ -7,7 +7,7 @@ use crate::consumer::Life;
 use crate::coordinator::Phase;
 use crate::message::{Commit, Msg};
 use crate::monitor::judge;
-use crate::properties::{CLAIMS, clients, culprit, departed, outsider, revival};
+use crate::properties::{CLAIMS, clients, culprit, departed, outsider, owner_that_fences, revival};
 use fencepost_engine::parts::partitions::Partitions;
 use fencepost_engine::protocol::Walk;
 use fencepost_engine::scene::{Harm, last_step, when};
@@ -18,6 +18,15 @@ pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> 
     let (before, action, state) = last_step(walk)?;
     let world = World::new(protocol.clone());
     if let Some(found @ (commit, _)) = culprit(&world, state, property) {
+        if property == "S21"
+            && let Some(owner) = owner_that_fences(protocol, &state.actors.broker.now, found)
+        {
+            let (sender, owner) = (name(protocol, commit.slot), name(protocol, owner));
+            return Some(Harm::new(format!(
+                "The commit of {sender} (epoch {}) is rejected only until {owner} leaves. It then replaces the offset of {owner}.",
+                commit.epoch
+            )));
+        }
         let is_revived = property == "S7" && revival(&world, state, found).is_some();
         return if is_revived { revived(protocol, walk, commit) } else { wrong_outcome(protocol, walk, commit) };
     }
@@ -299,6 +308,6 @@ pub(super) fn completed(protocol: &Fencing, walk: &Walk<Fencing>) -> Vec<(&'stat
             owner.into_iter().fold(harm, |harm, owner| harm.compare(name(protocol, owner), partition, "owner")),
         ))
     };
-    let properties: &[_] = if is_accepted { &["S3", "S3'", "S7", "S9", "S11"] } else { &["S4", "S4'"] };
+    let properties: &[_] = if is_accepted { &["S3", "S3'", "S7", "S9", "S11", "S21"] } else { &["S4", "S4'"] };
     properties.iter().copied().filter_map(harm).collect()
 }

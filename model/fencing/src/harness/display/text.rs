@@ -194,6 +194,10 @@ pub fn action(protocol: &Fencing, action: &ActionOf<Fencing>) -> String {
                 Timer::FailOver { other: true } => {
                     "the coordinator fails over to a broker that runs the other release".to_owned()
                 }
+                Timer::FailOverWithLog { other } => {
+                    let release = if other { " and runs the other release" } else { "" };
+                    format!("the coordinator fails over to a broker that has its whole log{release}")
+                }
                 Timer::GiveUpCommit => format!("the commit of member {who} times out"),
                 Timer::Retry => format!("member {who} retries its commit with its latest epoch"),
             }

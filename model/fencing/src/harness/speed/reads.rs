@@ -21,7 +21,7 @@ impl Reads for Fencing {
     type View = View;
 
     fn declared_properties(&self) -> Option<&'static str> {
-        Some("S1 S2 S3 S3' S4 S4' S5 S6 S7 S8 S9 S10 S11 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19 S20")
+        Some("S1 S2 S3 S3' S4 S4' S5 S6 S7 S8 S9 S10 S11 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19 S20 S21")
     }
 
     fn timers_read(&self, _: u8) -> Option<u8> {
@@ -30,7 +30,11 @@ impl Reads for Fencing {
 
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
         // `commits-survive-fail-over` (S10) compares the loaded state with the clients' epochs.
-        if matches!(action, Action::Timeout(_, Timer::FailOver { .. })) { Scope::Everything } else { Scope::Own }
+        if matches!(action, Action::Timeout(_, Timer::FailOver { .. } | Timer::FailOverWithLog { .. })) {
+            Scope::Everything
+        } else {
+            Scope::Own
+        }
     }
 
     fn hints(&self) -> Hints<Self> {
@@ -48,7 +52,7 @@ impl Reads for Fencing {
                     | epochs.sum::<u32>()
             },
             step_properties: STEP_PROPERTIES,
-            one_by_one: "S3 S3' S4 S11 S20",
+            one_by_one: "S3 S3' S4 S11 S20 S21",
             forgetting: Forgetting { forget: Some(forget), ..Forgetting::default() },
             ..Hints::default()
         }

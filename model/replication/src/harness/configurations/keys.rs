@@ -181,6 +181,11 @@ impl Tunable for Replication {
                 "No leader epoch is reserved for a restart, and a registration that needs a seventh is dropped",
             )
             .only_with("crashes"),
+            Key::flag(
+                "acks_one",
+                &mut bounds.acks_one,
+                "A leader below min.insync.replicas appends writes with acks=1",
+            ),
         ]
     }
 

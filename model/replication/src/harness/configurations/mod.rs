@@ -58,6 +58,7 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
 const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::BASE };
 /// Both ISR members can be fenced while the third replica is still behind.
 const STARTER: Bounds = Bounds { elr: true, start: led_by(0, 0, 0b11), fences: 2, fenced: 0b11, ..Bounds::THREE };
+const BELOW_THE_MINIMUM: Bounds = Bounds { acks_one: true, ..STARTER };
 /// Both brokers write while the leader changes three times, so their logs diverge (KIP-101, KIP-279 and KIP-320). The first
 /// leader can be fenced before the other broker has joined the ISR.
 const STARTER_2: Bounds = Bounds {
@@ -100,6 +101,9 @@ impl Catalogue for Replication {
         let mut list = List::of(FIXED, &groups).with_general(GENERAL).with_starters(KAFKA, [STARTER, STARTER_2]);
         list.add(Tier::Full, THREE_BROKER_STARTER, STARTER_3_BROKERS)
             .about("a starter with three brokers and min.insync.replicas=2")
+            .under(&[KAFKA]);
+        list.add(Tier::Smoke, "below-the-minimum", BELOW_THE_MINIMUM)
+            .about("three brokers with eligible leader replicas; the ISR falls below its minimum, and writes go on with acks=1")
             .under(&[KAFKA]);
         let mut configurations = list.configurations(model);
         configurations.extend(

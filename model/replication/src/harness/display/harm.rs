@@ -5,7 +5,7 @@ use super::text::{broker, entry, leader, message, name, set};
 use crate::broker::Broker;
 use crate::controller::{bit, members};
 use crate::log::Record;
-use crate::properties::{Breach, CLAIMS, Observed, at_rest, has_returned, lies_in, logs_match};
+use crate::properties::{Breach, CLAIMS, Observed, at_rest, has_returned, lies_in, logs_match, unfinished_move};
 use crate::replica_state::Role;
 use crate::{Done, Replication};
 use fencepost_engine::protocol::Walk;
@@ -70,7 +70,7 @@ pub(in crate::harness) fn harm(
         "P4b" => return uncovered(state),
         "P4d" => return wrong_latest(protocol, state),
         "P6a" | "P6b" | "P6c" => return wrong_epoch(before, state, actor, property),
-        "P7a" => return left_behind(state),
+        "P7a" => return left_behind(state).or_else(|| stalled_move(state)),
         "P7b" => {
             let text = format!(
                 "{who} is stuck at offset {}: {} keeps rejecting its position.",
@@ -98,6 +98,18 @@ pub(in crate::harness) fn harm(
 }
 
 /// A running replica that stays behind its leader or outside the ISR, and the state that keeps it there.
+fn stalled_move(state: &WorldState<Replication>) -> Option<Harm> {
+    let (id, one) = unfinished_move(state)?;
+    let text = format!(
+        "If only fetches follow, the move of {}'s replica to another disk never ends. The latest epoch is {} in the future \
+         replica, and {} in the current one.",
+        broker(id),
+        one.future.epochs.latest(),
+        one.epochs.latest()
+    );
+    Some(Harm::new(text).mark_fact(future_row(id), "disk"))
+}
+
 fn left_behind(state: &WorldState<Replication>) -> Option<Harm> {
     let image = &state.actors.controller.now;
     let (leader, leading) = (broker(image.leader), state.actors.brokers().get(usize::from(image.leader))?);

@@ -52,6 +52,7 @@ pub(crate) fn scene(protocol: &Replication, walk: &Walk<Replication>) -> Scene {
             let row = scene.add_row(future_row(id));
             row.fact("disk", if one.future.disk == Disk::Away { "offline" } else { "online" });
             row.fact_if(one.future.truncating && one.future.log.end > 0, "truncation", "pending");
+            row.fact_if(one.future.fetched.is_some(), "fetch", "read, but not yet appended");
             inputs::epoch_cache(row, one.future.epochs);
             log(row, &one.future.log, one.future.high);
         }
@@ -243,6 +244,10 @@ fn future_events(scene: &mut Scene, who: &str, labels: &Labels, old: &Broker, ne
             "is not marked for truncation, and keeps a removed record"
         };
         scene.note(format!("{who}'s future replica {fate}"));
+    }
+    if let Some(fetch) = future.fetched.filter(|_| old.future.fetched.is_none()) {
+        let text = format!("{who}'s future replica reads up to offset {}, and appends nothing yet", fetch.batch.end);
+        scene.note(text);
     }
     let text = format!("both logs end at offset {end}, so the future replica replaces {who}'s log");
     scene.note_if(labels.has(Label::FutureReplaces), text);

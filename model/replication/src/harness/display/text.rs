@@ -120,7 +120,8 @@ fn future(future: &Future) -> String {
         Disk::Here => "a future replica",
         Disk::Away => "a future replica whose disk is offline",
     };
-    format!("; {words}, {}, hw {}", log(&future.log), future.high)
+    let fetched = future.fetched.map_or_default(|fetch| format!(", about to append {}", log(&fetch.batch)));
+    format!("; {words}, {}, hw {}{fetched}", log(&future.log), future.high)
 }
 
 fn image(image: &Image) -> String {

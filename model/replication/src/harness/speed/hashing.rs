@@ -129,11 +129,11 @@ impl Hash for Broker {
             put(&[*from | round << 4, epoch.cast_unsigned(), offset.cast_unsigned(), last.cast_unsigned()]);
         }
         put(&committed.map(Record::byte));
-        let Future { disk, ref log, ref epochs, high, truncating, fallback, moves, outages } = *future;
+        let Future { disk, ref log, ref epochs, high, truncating, fallback, moves, outages, fetched } = *future;
         put(&log.image());
         put(&epochs.image());
         put(&[
-            disk as u8 | u8::from(truncating) << 2,
+            disk as u8 | u8::from(truncating) << 2 | u8::from(fetched.is_some()) << 3,
             high.cast_unsigned(),
             fallback.cast_unsigned(),
             moves | outages << 4,
@@ -142,6 +142,9 @@ impl Hash for Broker {
         hasher.write(&image);
         if request.is_some() || !fetches.is_empty() {
             (&request, &fetches).hash(hasher);
+        }
+        if let Some(fetch) = fetched {
+            fetch.hash(hasher);
         }
     }
 }

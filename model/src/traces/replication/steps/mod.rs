@@ -333,7 +333,11 @@ impl<'a> Rendering<'a> {
         if let Operation::Produce(produce) = &operation {
             // A produce request waits for its last record to be committed, but the response has its first offset.
             let first = before.actors.all[usize::from(id)].log.end;
-            self.waiting.insert((id, log.end - 1), (first, produce.id.clone()));
+            if produce.acks == Acks::All {
+                self.waiting.insert((id, log.end - 1), (first, produce.id.clone()));
+            } else {
+                answer.offset = Some(i64::from(first));
+            }
         }
         for (bits, ended) in [
             (effect.acked, None),

@@ -25,11 +25,18 @@ impl Rendering<'_> {
             Action::Timeout(id, timer) => match timer {
                 Timer::Apply(image) => Operation::Metadata(self.applied(before, *id, image)),
                 Timer::Produce | Timer::ProducePair => {
+                    let at = *id;
                     let id = self.messages.next('w');
                     let count = if *timer == Timer::Produce { 1 } else { 2 };
                     let next = self.records.len();
                     let records = (next..next + count).map(|number| parsed(&format!("r{number}")));
-                    Operation::Produce(Produce { id, records: records.collect(), acks: Acks::All })
+                    let leader = &before.actors.all[usize::from(at)];
+                    let acks = if leader.is_below_minimum(&self.world.protocol.setting.bounds) {
+                        Acks::Leader
+                    } else {
+                        Acks::All
+                    };
+                    Operation::Produce(Produce { id, records: records.collect(), acks })
                 }
                 Timer::AlterLogDirs => Operation::AlterLogDirs(NOTHING),
                 Timer::Copy => Operation::Copy(NOTHING),

@@ -180,10 +180,10 @@ final class Coordinator {
     }
 
     /**
-     * Another broker takes over: it has what is below the high watermark and nothing above. Requests that wait are told
+     * Another broker takes over: it has the records below {@code survivingEnd} and none above. Requests that wait are told
      * that they asked the wrong broker.
      */
-    Map<String, Reply> failOver(ClusterMetadata cluster) {
+    Map<String, Reply> failOver(ClusterMetadata cluster, long survivingEnd) {
         Map<String, Reply> replies = new LinkedHashMap<>();
         for (Waiting request : waiting) {
             if (request.name() != null) {
@@ -191,7 +191,7 @@ final class Coordinator {
             }
         }
         waiting.clear();
-        log.truncate(highWatermark);
+        log.truncate(survivingEnd);
         load(cluster);
         return replies;
     }

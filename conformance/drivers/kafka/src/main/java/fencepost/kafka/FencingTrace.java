@@ -267,8 +267,9 @@ final class FencingTrace implements Trace {
         if (body.hasNonNull("variant")) {
             throw new Skipped("there is one release of Kafka in this driver");
         }
-        target.truncated(coordinator.highWatermark());
-        return Outcome.completed(coordinator.failOver(cluster));
+        long survivingEnd = body.path("whole_log").asBoolean() ? coordinator.endOffset() : coordinator.highWatermark();
+        target.truncated(survivingEnd);
+        return Outcome.completed(coordinator.failOver(cluster, survivingEnd));
     }
 
     /** A heartbeat that was accepted takes note of the target, answered yet or not. */

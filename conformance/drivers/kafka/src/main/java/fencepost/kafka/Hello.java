@@ -37,7 +37,7 @@ final class Hello {
         features.add("convergence");
         List.of("varied_records", "group_clock", "waiting_fetches", "controller_checks").forEach(features::add);
         List.of("log_limits", "damaged_files", "padded_records", "join_options", "group_downgrade").forEach(features::add);
-        features.add("group_upgrade");
+        List.of("group_upgrade", "surviving_writes").forEach(features::add);
         // The newer consumer's thread waits by the system's clock, which a trace cannot hold still.
         if (groupProtocol.equals(CLASSIC)) {
             features.add("consumer_clock");

@@ -3,6 +3,7 @@ package fencepost.kafka.replication;
 import fencepost.kafka.KafkaRelease;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import kafka.server.AbstractFetcherThread;
 import kafka.server.BlockingSend;
 import org.apache.kafka.clients.ClientResponse;
@@ -26,6 +27,8 @@ final class FetcherLink implements BlockingSend {
     private enum State { IDLE, RUNNING, WAITING, CLOSED }
 
     private final BrokerEndPoint leader;
+    /** Runs each step of the fetcher, and can look at the log before and after it. */
+    private final Consumer<Runnable> observer;
     private AbstractFetcherThread fetcher;
     private Thread thread;
     private State state = State.IDLE;
@@ -35,8 +38,9 @@ final class FetcherLink implements BlockingSend {
     /** What the driver calls the request that is outstanding. */
     private String label;
 
-    FetcherLink(BrokerEndPoint leader) {
+    FetcherLink(BrokerEndPoint leader, Consumer<Runnable> observer) {
         this.leader = leader;
+        this.observer = observer;
     }
 
     void attach(AbstractFetcherThread attached) {
@@ -131,6 +135,10 @@ final class FetcherLink implements BlockingSend {
     }
 
     private void goOn() {
+        observer.accept(this::runUntilPause);
+    }
+
+    private void runUntilPause() {
         state = State.RUNNING;
         notifyAll();
         long deadline = System.currentTimeMillis() + PATIENCE_MS;

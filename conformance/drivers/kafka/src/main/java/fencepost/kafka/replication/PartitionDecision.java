@@ -12,13 +12,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import kafka.cluster.Partition;
 import kafka.server.AbstractFetcherThread;
-import kafka.server.OffsetTruncationState;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
@@ -101,10 +101,15 @@ final class PartitionDecision implements AutoCloseable {
         broker.links().get(0).setFetchOffset(body.path("fetch_offset").asLong());
         var end = new OffsetForLeaderEpochResponseData.EpochEndOffset().setPartition(0)
             .setLeaderEpoch(body.path("epoch").asInt()).setEndOffset(body.path("end_offset").asLong());
-        OffsetTruncationState target = (OffsetTruncationState) KafkaRelease.call(
-            KafkaRelease.method(fetcher.getClass(), "getOffsetTruncationState", 2), fetcher, Topic.PARTITION, end);
+        Method choose = KafkaRelease.method(fetcher.getClass(), "getOffsetTruncationState", 2);
+        if (choose == null) {
+            throw new Skipped("since KAFKA-18477, a fetcher does not decide if a truncation is finished");
+        }
+        Object target = KafkaRelease.call(choose, fetcher, Topic.PARTITION, end);
         ObjectNode outcome = JSON.objectNode();
-        outcome.putObject("truncation").put("offset", target.offset()).put("finished", target.truncationCompleted());
+        outcome.putObject("truncation")
+            .put("offset", (Long) KafkaRelease.peek(target, "offset"))
+            .put("finished", (Boolean) KafkaRelease.peek(target, "truncationCompleted"));
         return Reply.of(outcome);
     }
 

@@ -60,7 +60,7 @@ final class ReplicaFetchers extends FetcherManager {
 
     @Override
     public ReplicaFetcherThread createFetcherThread(int fetcherId, BrokerEndPoint leader) {
-        FetcherLink link = new FetcherLink(leader);
+        FetcherLink link = new FetcherLink(leader, this::watchTruncation);
         LeaderEndPoint endPoint = new RemoteLeaderEndPoint("", link, ReplicaRelease.newSessionHandler(leader.id()),
             config, replicas, QuotaFactory.UNBOUNDED_QUOTA, metadataVersion, brokerEpoch);
         ReplicaFetcherThread fetcher = new Stepped("fetcher-" + leader.id(), endPoint, config, failedPartitions(), replicas,
@@ -68,6 +68,23 @@ final class ReplicaFetchers extends FetcherManager {
         link.attach(fetcher);
         links.add(link);
         return fetcher;
+    }
+
+    /**
+     * Runs a fetcher up to its next request, and notes if the log then ends below its former high watermark. Kafka's
+     * methods for a truncation differ between releases, so this reads only the log's offsets.
+     */
+    private void watchTruncation(Runnable step) {
+        Option<UnifiedLog> log = replicas.localLog(Topic.PARTITION);
+        if (log.isEmpty()) {
+            step.run();
+            return;
+        }
+        long highWatermark = log.get().highWatermark();
+        step.run();
+        if (log.get().logEndOffset() < highWatermark) {
+            truncationsBelow.add(new Truncation(log.get().logEndOffset(), highWatermark));
+        }
     }
 
     /** A link stays, as if other partitions used it. */
@@ -88,16 +105,7 @@ final class ReplicaFetchers extends FetcherManager {
             this.onTruncationBelow = onTruncationBelow;
         }
 
-        @Override
-        public void truncate(TopicPartition partition, OffsetTruncationState to) {
-            long highWatermark = replicas.localLogOrException(partition).highWatermark();
-            if (to.offset() < highWatermark) {
-                onTruncationBelow.accept(new Truncation(to.offset(), highWatermark));
-            }
-            super.truncate(partition, to);
-        }
-
-        /** An empty log that gets a batch from before its start begins again at that batch, and {@code truncate} is not called. */
+        /** An empty log that gets a batch from before its start begins again at that batch, so its end does not fall. */
         @Override
         public Option<LogAppendInfo> processPartitionData(
             TopicPartition partition, long fetchOffset, int leaderEpoch, FetchResponseData.PartitionData data
