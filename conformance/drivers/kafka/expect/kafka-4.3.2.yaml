@@ -667,6 +667,8 @@
 - trace: fencing/commit/no-group-transactional-version-6
   step: '1'
   message: 'answer: expected error GROUP_ID_NOT_FOUND, got error ILLEGAL_GENERATION'
+  harms:
+    the result of txn_commit is wrong: 1=7956b5f3
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
   link: docs/protocols/fencing.md
 - trace: fencing/commit/stamped-anew-is-refused
@@ -707,6 +709,8 @@
 - trace: fencing/regression/orphan-in-the-static-index
   step: '1.1'
   message: 'answer: expected error UNKNOWN_MEMBER_ID, got error FENCED_INSTANCE_ID'
+  harms:
+    the result of heartbeat is wrong: 1=5c02437a
   reason: Before 4.4 the static index keeps an instance id that its member no longer has.
   link: docs/protocols/fencing.md
 - trace: fencing/regression/slow-handler-commits-with-the-newest-epoch
@@ -717,6 +721,8 @@
 - trace: fencing/transaction/errors-of-version-6
   step: '4'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
+  harms:
+    the result of txn_commit is wrong: 4=03d75d4c
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
   link: docs/protocols/fencing.md
 - trace: replication/finding-known-record-keeps-proposal
@@ -826,6 +832,8 @@
 - trace: replication/controller/model/finding/offline-replica-joins-twin
   step: '5'
   message: 'answer: expected error INELIGIBLE_REPLICA, got error NEW_LEADER_ELECTED'
+  harms:
+    the result of control is wrong: 5=dccc6153
   reason: Kafka lacks our fix (docs/findings/offline-replica-joins.md)
 - trace: replication/tiering/finding-bootstrap-drops-producers-repaired
   step: '1'
@@ -959,6 +967,83 @@
   step: '2'
   message: 'tiered storage of B: expected log start 0, remote segments [0..1 copied, 2..3 copied], got log start 2, remote segments [2..3 copied]'
   reason: Kafka lacks our fix (docs/findings/counted-in-both-tiers.md)
+- target:
+    protocols:
+    - compaction
+    - consumer
+    - fencing
+    - replication
+    kinds:
+    - function
+    - state
+    - wire
+    features:
+    - assignment_epochs
+    - assignment_interval
+    - bytes
+    - checkpoint_damage
+    - checkpoint_on_demand
+    - classic_groups
+    - classic_members
+    - cluster
+    - consumer_clock
+    - controller
+    - controller_checks
+    - controller_events
+    - controller_requests
+    - convergence
+    - crash_in_swap
+    - damaged_files
+    - early_lag_check
+    - followers
+    - future_replica
+    - group_clock
+    - group_downgrade
+    - group_upgrade
+    - high_watermarks
+    - isolated_look_up
+    - join_options
+    - lagging_high_watermark
+    - leader_epochs
+    - log_gaps
+    - log_limits
+    - logs
+    - marker_epochs
+    - max_message_bytes
+    - max_size
+    - max_timestamp_look_up
+    - mixed_versions
+    - network
+    - offsets_retention
+    - old_message_formats
+    - padded_records
+    - power_loss
+    - producer_expiration
+    - reassignments
+    - recovery_state
+    - request_timeouts
+    - restart
+    - rounds_in_steps
+    - segment_deletion
+    - static_members
+    - targets
+    - tiered_storage
+    - time_look_up
+    - timers
+    - topics_change
+    - transaction_verification
+    - transactional_logs
+    - transactions
+    - truncation_effects
+    - varied_records
+    - waiting_fetches
+    skipped:
+    - detect_truncation
+    - divergence
+    - fail_over
+    - offset_for_leader_epoch_version
+    - reset
+    - reset_target
 - pinned:
     count: 3188
     subjects_shown: true
