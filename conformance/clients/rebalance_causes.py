@@ -14,6 +14,7 @@ EXIT = "exited after an error"
 FALL = "lowered its own commit"
 UNCOMMITTED = "released a partition without committing"
 EPOCH = "committed a wrong leader epoch"
+NO_EPOCH = "committed without its epoch"
 HIDDEN = "read a marker or an aborted record"
 
 
@@ -173,6 +174,16 @@ CAUSES = [
         "aiokafka's `commit` sends the offsets of an earlier assignment under the current generation.",
         confirmed="aiokafka *",
         source="group_coordinator.py:_do_commit_offsets",
+    ),
+    Cause(
+        "commit without a generation",
+        Kind.BUG,
+        ("aiokafka*",),
+        ("*",),
+        (NO_EPOCH,),
+        "After its removal from the group, aiokafka forgets its generation and then commits once more. The commit "
+        "looks like an administrator's, so a group that is empty by then accepts it.",
+        source="group_coordinator.py:reset_generation",
     ),
     Cause(
         "released partitions used",
