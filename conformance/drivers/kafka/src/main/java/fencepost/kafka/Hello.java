@@ -35,6 +35,7 @@ final class Hello {
         features.add("high_watermarks");
         features.add("log_gaps");
         features.add("convergence");
+        features.add("network");
         List.of("varied_records", "group_clock", "waiting_fetches", "controller_checks").forEach(features::add);
         List.of("log_limits", "damaged_files", "padded_records", "join_options", "group_downgrade").forEach(features::add);
         List.of("group_upgrade", "surviving_writes").forEach(features::add);

@@ -32,6 +32,7 @@ public final class ReplicationTrace implements Trace {
     private final Path logs;
     private final BrokerNames names;
     private final ControllerSteps controller;
+    private final Network network;
     private final Map<String, Place> places = new LinkedHashMap<>();
     private final Mailbox mailbox = new Mailbox();
 
@@ -48,6 +49,7 @@ public final class ReplicationTrace implements Trace {
         this.logs = logs;
         names = new BrokerNames(configure.path("brokers"));
         controller = new ControllerSteps(configure);
+        network = new Network(names);
     }
 
     /** Brokers take time to start, and a trace about the controller needs none. */
@@ -106,6 +108,15 @@ public final class ReplicationTrace implements Trace {
         Place place = place(broker);
         if (operation.has("gaps")) {
             return Outcome.answered(wholeCluster().apply(broker, operation.get("gaps")));
+        }
+        if (operation.has("send")) {
+            return Outcome.answered(network.send(place.broker(), operation.get("send").asText()));
+        }
+        if (operation.has("receive")) {
+            return Outcome.answered(network.receive(place.broker(), place.served(), operation.get("receive")));
+        }
+        if (operation.has("inspect")) {
+            return Outcome.answered(network.inspect(place.broker()));
         }
         Reply reply = operate(place, operation, message);
         return outcome(place, reply);
