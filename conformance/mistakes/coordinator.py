@@ -1,6 +1,7 @@
-"""A group coordinator that hands out a lease per partition. Its epochs come from one counter, and its assignor is sticky.
+"""A group coordinator that hands out a lease per partition.
 
-It writes its state to a store as JSON, and a fail-over keeps nothing else.
+Its epochs come from one counter, and its assignor is sticky. It writes its state to a store as JSON, and a fail-over
+keeps nothing else.
 """
 
 import json

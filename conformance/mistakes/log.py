@@ -1,7 +1,7 @@
 """A compacted log whose cleaner walks from the newest record to the oldest. It has no offset map and no checkpoint.
 
-A table beside the log says since when each tombstone or marker has been useless. The results of transactions are only in
-memory, and a restart finds them again from the markers.
+A table beside the log says since when each tombstone or marker has been useless. The results of transactions are only
+in memory, and a restart finds them again from the markers.
 """
 
 from dataclasses import dataclass
@@ -72,7 +72,10 @@ class Log:
             raise KafkaError("INVALID_RECORD")
         records = enumerate(batch["records"], self.end)
         return self.write(
-            [Entry(at, self.end, it.get("timestamp_ms", self.now), it["key"], it["value"], producer) for at, it in records]
+            [
+                Entry(at, self.end, it.get("timestamp_ms", self.now), it["key"], it["value"], producer)
+                for at, it in records
+            ]
         )
 
     def end_transaction(self, marker: Json) -> Json:

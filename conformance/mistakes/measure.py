@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Plant each mistake of a round in its implementation, and count those that the default `test` catches.
 
-A run with fewer seeds plays a part of the default run, so each mistake gets that first. The script fails if a right
-implementation does not pass, or if the mistakes that pass are not those under `missed` and `harmless` in the round's file.
+A run with fewer seeds plays a part of the default run, so each mistake gets those first. The script fails if a right
+implementation does not pass, or if the mistakes that pass are not those under `missed` and `harmless` in the round's
+file.
 """
 
 import argparse
@@ -30,7 +31,7 @@ def test(code: str, *options: str) -> subprocess.CompletedProcess[str]:
 
 def first_failure(code: str) -> str | None:
     """Returns the first line of the report, or None if the default run passes."""
-    for options in (["--count", "8"], []):
+    for options in (["--count", "2"], ["--count", "20"], []):
         result = test(code, *options)
         if result.returncode == 1:
             return result.stdout.splitlines()[0]

@@ -174,4 +174,6 @@ def reset(configure: Json) -> Perform:
     return Cluster(configure).perform
 
 
-serve("pushing", "replication", ["cluster", "convergence", "high_watermarks", "restart", "power_loss", "network"], reset)
+serve(
+    "pushing", "replication", ["cluster", "convergence", "high_watermarks", "restart", "power_loss", "network"], reset
+)

@@ -2,7 +2,7 @@
 //!
 //! | Subject | File |
 //! |---|---|
-//! | the results of histories | `promises`, `situations` |
+//! | the results of histories | `promises`, `situations`, `scope` |
 //! | the result of each bug and each KIP | `diagnosis`, `kips`, `parts`, `named_bugs` |
 //! | what must be tested before a run can pass | `requirements` |
 //! | the failures by cause, each with the command that repeats it | `causes` |
@@ -16,6 +16,7 @@ pub(crate) mod named_bugs;
 mod parts;
 pub(crate) mod promises;
 mod requirements;
+pub(crate) mod scope;
 pub(crate) mod situations;
 
 use std::collections::BTreeSet;

@@ -14,6 +14,7 @@ use super::situations::{
 };
 use crate::replay::bugs::{fixes, ids_of};
 use crate::replay::observed::{Observed, View};
+use crate::replay::situations::MARKER_KEPT;
 use crate::targets::{Feature, Kind};
 
 struct Part {
@@ -73,8 +74,8 @@ const KIP_534: &[Part] = &[
         is_in: |trace, is_own, _| is_own && !of_log(trace).is_empty(),
     },
     Part {
-        name: "a marker's retention (it needs the kind `state` and the feature `transactions`)",
-        situations: &[],
+        name: "a marker's retention (it needs the features `transactions` and `markers`)",
+        situations: &[MARKER_KEPT],
         is_in: |trace, is_own, view| {
             let has_marker = of_log(trace).iter().any(|it| matches!(it, compaction::Operation::EndTransaction(_)));
             is_own && has_marker && view.hello.kinds.contains(&Kind::State)
@@ -131,6 +132,7 @@ pub(super) fn untested(kip: &str, view: View<'_>, observed: &[Observed<'_>], jud
     };
     let is_tested = |part: &Part| {
         judged.iter().any(|it| has(it, part))
+            || passed().any(|it| part.situations.iter().any(|name| it.replay.coverage.situations.contains(name)))
             || passed().any(|it| (part.is_in)(it.written, own.contains(it.id().as_str()), view))
     };
     let mut names: Vec<_> = parts.iter().filter(|part| !is_tested(part)).map(|part| part.name).collect();

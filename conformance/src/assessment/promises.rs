@@ -321,10 +321,4 @@ impl Judged {
             self.scope.iter().map(|scope| format!("Before its random histories of faults, the run played {scope}."));
         scope.chain(skipped).chain(dropped).chain(excused)
     }
-
-    /// One line for each situation that the histories had, apart from those that are a promise's own count.
-    pub(crate) fn describe_situations(&self) -> impl Iterator<Item = String> {
-        let sentences = self.situations.iter().filter(|(name, _)| name.contains(' '));
-        sentences.map(|(name, count)| format!("{count:>8}  {name}"))
-    }
 }

@@ -2,7 +2,8 @@
 
 use crate::replay::cause::Promise;
 
-pub(crate) const OLDER_OWNER_ACCEPTED: &str = "an owner's commit was accepted after its member epoch had risen";
+pub(crate) const OLDER_OWNER_ACCEPTED: &str = "an owner's commit with an older epoch";
+pub(crate) const OLDER_ZOMBIE_REFUSED: &str = "a former owner's commit with an older epoch";
 // The commits that KIP-1251 is about, in the situations that have code of their own in a coordinator.
 pub(crate) const IN_TRANSACTION: [&str; 2] = [
     "an owner's transactional commit with an older epoch",
@@ -12,7 +13,22 @@ pub(crate) const AFTER_FAIL_OVER: [&str; 2] = [
     "an owner's commit with an older epoch after a fail-over",
     "a former owner's commit with an older epoch after a fail-over",
 ];
-pub(crate) const EXPIRY: &str = "a member's session has expired";
+pub(crate) const EXPIRY: &str = "a member whose session expires";
+
+// What else a group's members, its operator and a crash can do.
+pub(crate) const REJOINED: &str = "a member that joins again without leaving";
+pub(crate) const LEFT: &str = "a member that leaves";
+pub(crate) const SUBSCRIBED: &str = "a changed subscription";
+pub(crate) const UNSUBSCRIBED: &str = "an empty subscription";
+pub(crate) const RELEASED_IN_PART: &str = "a release of only some revoked partitions";
+pub(crate) const RESPONSE_LOST: &str = "a lost response to a heartbeat";
+pub(crate) const HEARTBEAT_REPEATED: &str = "an old heartbeat that arrives again";
+pub(crate) const UNISSUED_EPOCH: &str = "a commit with an epoch that its sender never had";
+pub(crate) const NO_EPOCH: &str = "an administrator's commit without an epoch";
+pub(crate) const FAIL_OVER: &str = "a fail-over";
+pub(crate) const FAIL_OVER_OF_EMPTY_GROUP: &str = "a fail-over after all members have gone";
+pub(crate) const FAIL_OVER_IN_REVOCATION: &str = "a fail-over during a revocation";
+pub(crate) const FAIL_OVER_IN_TRANSACTION: &str = "a fail-over while a transaction is open";
 
 pub(crate) const COMMITTED: &str = "follows-unclean-leader";
 /// The situation of KIP-101: a truncation to the high watermark would remove a common record.

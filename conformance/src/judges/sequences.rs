@@ -103,7 +103,11 @@ pub(crate) fn judged(
 
 /// A log's built-in traces are judged by the same promises as its sequences, so they count for those.
 pub(crate) fn add_traces(judged: &mut [Judged], traces: &[TraceResult]) {
-    for result in judged.iter_mut().filter(|it| it.protocol == Protocol::Compaction).flat_map(|it| &mut it.promises) {
+    let Some(judged) = judged.iter_mut().find(|it| it.protocol == Protocol::Compaction) else { return };
+    for situation in traces.iter().flat_map(|trace| &trace.replay.coverage.situations) {
+        *judged.situations.entry(situation).or_default() += 1;
+    }
+    for result in &mut judged.promises {
         for TraceResult { id, replay, .. } in traces {
             let name = result.promise.name;
             result.tested += u64::from(replay.coverage.promises.iter().flatten().any(|promise| promise.name() == name));

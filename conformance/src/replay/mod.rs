@@ -2,7 +2,7 @@
 //!
 //! | Layer, from the bottom | Modules |
 //! |---|---|
-//! | the result of a play, which nothing changes after its judge has returned it | `reason`, `harms`, `cause`, `verdict`, `abridge`, `result` |
+//! | the result of a play, which nothing changes after its judge has returned it | `reason`, `situations`, `harms`, `cause`, `verdict`, `abridge`, `result` |
 //! | one play of one trace | `relay`, `replayer`, `recording`, `bugs`, `design`, `document` |
 //! | the responses that are acceptable in a trace | `attempts`, `compatibility`, `fixes`, `accepted`, `regression` |
 //! | what the results show of a bug or a variant | `forms`, `observed`, `presence`, `attribution`, `fingerprint` |
@@ -33,4 +33,5 @@ pub(crate) mod replayer;
 pub(crate) mod result;
 pub(crate) mod second_plays;
 pub(crate) mod selection;
+pub(crate) mod situations;
 pub(crate) mod verdict;

@@ -310,6 +310,8 @@ pub(crate) struct Expected {
 pub(crate) struct Coverage {
     /// For a log with its own cleaner, which is judged by what a client can see, the promises that the trace has tested.
     pub(crate) promises: Option<BTreeSet<Promise>>,
+    /// The situations that such a log has met.
+    pub(crate) situations: BTreeSet<&'static str>,
     /// The requests that the target has skipped. It may still have passed.
     pub(crate) skipped: Vec<Place>,
     /// The state that the target could not show in this trace, beyond what its `hello` says.

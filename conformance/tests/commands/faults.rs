@@ -79,3 +79,19 @@ fn an_empty_group_must_survive_a_fail_over() {
     let report = changed(COORDINATOR, &[declares, ("    def leave(", forgets)]).run(&format!("{TEST} {DRIVER}"), 1);
     assert_contains(&report, "former-owner-refused-empty-group.yaml");
 }
+
+#[test]
+fn a_leader_may_push_its_records() {
+    let sandbox = changed(include_str!("../../mistakes/replica.py"), &[]);
+    sandbox.write("lines.py", include_str!("../../mistakes/lines.py"));
+    assert_eq!(kips(&sandbox, "", 0), ["kept"; 3]);
+}
+
+#[test]
+fn the_report_counts_each_situation_and_says_what_is_not_judged() {
+    let report = changed(COORDINATOR, &[]).run(&format!("{TEST} --target 'python3 driver.py' --count 1 --verbose"), 0);
+    // The example skips every fail-over, and each of the three histories ends with one such commit.
+    assert_contains(&report, " 0  a fail-over\n");
+    assert_contains(&report, " 3  an administrator's commit without an epoch\n");
+    assert_contains(&report, "The promises of a coordinator do not judge static and classic members");
+}

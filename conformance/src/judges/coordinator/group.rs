@@ -13,6 +13,7 @@ use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topic
 use super::members::Member;
 use super::offsets::{Inputs, Offsets};
 use super::{MEMBER_STAYS, OWNER_ACCEPTED, STORED};
+use crate::assessment::situations;
 use crate::judges::{End, Excuses, INTERNAL_ERROR, Observed, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::replayable::Replayable as _;
@@ -160,13 +161,24 @@ impl Group<'_> {
             Step::Commit(name) => self.commit_owned(name, false)?,
             Step::TxnCommit(name) => self.commit_owned(name, true)?,
             Step::Target(ref moves) => self.prefer(moves),
-            Step::FailOver(_) => {
-                self.fail_overs += usize::from(self.cause("fail_over", &json!({}))?);
-                self.check_offsets()?;
-            }
+            Step::FailOver(_) => self.fail_over()?,
             Step::Settle(_) => self.settle()?,
         }
         self.deliver_commits()
+    }
+
+    fn fail_over(&mut self) -> Result<(), Stop> {
+        if self.cause("fail_over", &json!({}))? {
+            self.fail_overs += 1;
+            let members = || self.members.values().map(|member| &member.known).filter(|known| known.is_member);
+            self.count_each([
+                (true, situations::FAIL_OVER),
+                (members().next().is_none() && !self.grants.is_empty(), situations::FAIL_OVER_OF_EMPTY_GROUP),
+                (members().any(|known| !known.owned.is_subset(&known.assigned)), situations::FAIL_OVER_IN_REVOCATION),
+                (self.partitions.iter().any(|it| self.offsets.is_unstable(*it)), situations::FAIL_OVER_IN_TRANSACTION),
+            ]);
+        }
+        self.check_offsets()
     }
 
     fn finish(&mut self) -> Result<(), Stop> {
@@ -279,6 +291,13 @@ impl Group<'_> {
 
     pub(super) fn count(&mut self, situation: &'static str) {
         self.outcome.played.count(situation);
+    }
+
+    /// Counts each situation whose flag is true.
+    pub(super) fn count_each(&mut self, situations: impl IntoIterator<Item = (bool, &'static str)>) {
+        for (_, situation) in situations.into_iter().filter(|(has_occurred, _)| *has_occurred) {
+            self.count(situation);
+        }
     }
 
     pub(super) fn breach(&mut self, promise: &'static str, harm: &'static str, message: String) {

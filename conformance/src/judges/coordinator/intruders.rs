@@ -8,6 +8,7 @@ use fencepost_fixtures::names::{Epoch, MemberName};
 use super::FORMER_OWNER_REFUSED;
 use super::group::{Group, Stop, required};
 use super::history::Partition;
+use crate::assessment::situations;
 
 /// An epoch that is this far above every member's is also above any that the coordinator has not announced yet.
 const FAR_AHEAD: i32 = 1000;
@@ -21,12 +22,12 @@ struct Intruder {
 
 const UNISSUED_EPOCH: Intruder = Intruder {
     operation: "commit with an unknown epoch",
-    situation: "a commit with an epoch that its sender never had",
+    situation: situations::UNISSUED_EPOCH,
     harm: "a commit with an epoch that its sender never had is accepted",
 };
 const NO_EPOCH: Intruder = Intruder {
     operation: "commit without an epoch",
-    situation: "an administrator's commit without an epoch",
+    situation: situations::NO_EPOCH,
     harm: "a commit without an epoch overwrites an owner's offset",
 };
 

@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partitions};
+use crate::assessment::situations::HEARTBEAT_REPEATED;
 
 impl Group<'_> {
     /// `skip` counts back from the newest heartbeat that qualifies.
@@ -25,6 +26,7 @@ impl Group<'_> {
         self.assign()?;
         let request = json!({ "member": name, "epoch": epoch, "owned": owned });
         let Some(response) = self.send("heartbeat", &request)? else { return Ok(()) };
+        self.count(HEARTBEAT_REPEATED);
         self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
         match response.ok().filter(|answer| answer.epoch.is_none_or(|epoch| epoch.0 >= 0)) {
             None => omitted.clear(),
@@ -35,8 +37,9 @@ impl Group<'_> {
                 member.known.epoch = epoch;
                 member.known.assigned = assigned.unwrap_or_else(|| before.assigned.clone());
                 member.known.owned = owned.unwrap_or_else(|| before.owned.clone());
-                // KIP-848 lets a release keep the epoch, and nothing then fences a member that has not really released.
-                if epoch == member.client.epoch {
+                // KIP-848 keeps the epoch while more is being revoked, and nothing then fences a member that has not
+                // really released.
+                if epoch == member.client.epoch && !member.known.owned.is_subset(&member.known.assigned) {
                     member.client.owned.retain(|it, _| !omitted.contains(it) || member.known.assigned.contains(it));
                 }
                 self.note_causes(name, &before, false);

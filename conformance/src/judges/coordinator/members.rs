@@ -11,6 +11,7 @@ use super::findings::{Excuses, FENCED_IN_REVOCATION, FENCED_REJOIN};
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions, Topic};
 use super::{CONVERGES, EXPIRY, MEMBER_STAYS, ONE_OWNER};
+use crate::assessment::situations;
 
 const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 /// The rounds of heartbeats within which a group must converge.
@@ -121,6 +122,9 @@ impl Group<'_> {
         (member.known.topics, member.known.owned) = (member.topics.clone(), owned.clone());
         self.assign()?;
         let response = self.send("heartbeat", &request)?.ok_or(Stop::Over)?;
+        if before.is_member {
+            self.count_heartbeat(name, &before, joins, is_lost);
+        }
         // Random histories must reach a lost response, but a saved one may be about any heartbeat.
         if (before.is_member && lost == 1 && !joins) || self.focus == Some(MEMBER_STAYS) {
             self.count(MEMBER_STAYS);
@@ -246,7 +250,24 @@ impl Group<'_> {
             }
             Some(_) => self.member(name).client = Client::default(),
         }
+        if was_member && !self.members[&name].known.is_member {
+            self.count(situations::LEFT);
+        }
         self.check_offsets()
+    }
+
+    /// Counts what a member's heartbeat has changed since `before`.
+    fn count_heartbeat(&mut self, name: Name, before: &Known, joins: bool, is_lost: bool) {
+        let Known { topics, owned, .. } = &self.members[&name].known;
+        let has_released = !joins && !before.owned.is_subset(owned);
+        let all = [
+            (joins, situations::REJOINED),
+            (is_lost, situations::RESPONSE_LOST),
+            (*topics != before.topics && !topics.is_empty(), situations::SUBSCRIBED),
+            (*topics != before.topics && topics.is_empty(), situations::UNSUBSCRIBED),
+            (has_released && !owned.is_subset(&before.assigned), situations::RELEASED_IN_PART),
+        ];
+        self.count_each(all);
     }
 
     pub(super) fn expire(&mut self, name: Name) -> Result<(), Stop> {

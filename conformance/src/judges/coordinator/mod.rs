@@ -38,7 +38,9 @@ use super::{End, Example, Judge, Observed, Planned, Stage, Venue};
 use crate::assessment::kips::Criterion;
 use crate::assessment::kips::KIP_1251;
 use crate::assessment::promises::{BugTest, Promise};
-use crate::assessment::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
+use crate::assessment::situations::{
+    AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED, OLDER_ZOMBIE_REFUSED,
+};
 use crate::fuzz::Workload;
 use crate::targets::{Fault, Feature, Hello};
 
@@ -49,9 +51,8 @@ const STORED: &str = "stored";
 const MEMBER_STAYS: &str = "member-stays";
 pub(super) const CONVERGES: &str = "converges";
 
-// The commits that KIP-1251 is about: the sender is a member, and its epoch has risen since.
+/// The outcome of the bug that KIP-1251 fixed: the sender is a member, and its epoch has risen since.
 const OLDER_OWNER_REFUSED: &str = "an owner's commit was refused after its member epoch had risen";
-const OLDER_ZOMBIE_REFUSED: &str = "a former owner's commit was refused after its member epoch had risen";
 
 pub(crate) struct Coordinator;
 

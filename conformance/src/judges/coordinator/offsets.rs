@@ -80,7 +80,7 @@ impl Offsets {
     }
 
     /// True if a marker could still change the partition's offset.
-    fn is_unstable(&self, partition: Partition) -> bool {
+    pub(super) fn is_unstable(&self, partition: Partition) -> bool {
         let mut staged = self.open.values().filter_map(|it| it.staged.get(&partition));
         staged.any(|(number, _)| self.is_newer(partition, *number))
     }

@@ -28,6 +28,7 @@ use super::output::{cannot_write, report_fault};
 use super::spinner::Spinner;
 use super::{Open, close, unknown};
 use crate::assessment::promises::Judged;
+use crate::assessment::scope::Scope;
 use crate::assessment::{Assessment, Requirements, Tested, kips};
 use crate::judges::Mode;
 use crate::judges::sequences::{COMPARISONS, LOG_PROMISES, add_traces};
@@ -133,6 +134,7 @@ fn assess(
     add_traces(&mut judged, &run.results[..built_in]);
     let (notes, mut left_out) = (plan.notes(&judged), plan.left_out(&run.results[..built_in], &judged));
     left_out.extend(unplayable.iter().map(|id| format!("{id}, because the target does not have its protocol.")));
+    left_out.extend(Scope::of(&judged).map(Scope::describe_limits));
     run.results.extend(checks.into_iter().chain(judged.iter().flat_map(Judged::results)));
     run.interrupted = cancelled.load(Ordering::Relaxed);
 

@@ -3,11 +3,13 @@
 //! [`Contract`] never cleans. It remembers every write, decides which records may be gone by now, and compares that
 //! with what a consumer reads.
 
+mod markers;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use fencepost_fixtures::compaction::{
-    Answer, Append, Batch, CleanupPolicy, Configure, Crash, Isolation, LogRecord, Operation, Read, TimestampType,
+    Answer, Append, CleanupPolicy, Configure, Crash, Isolation, LogRecord, Operation, Read, TimestampType,
     TransactionResult,
 };
 use fencepost_fixtures::names::{ProducerName, RecordName};
@@ -15,6 +17,7 @@ use fencepost_fixtures::names::{ProducerName, RecordName};
 use super::retention::Retention;
 use crate::protocols::compaction::phrases;
 use crate::replay::cause::Promise;
+use crate::replay::situations;
 use crate::targets::Place;
 
 /// The most tombstones whose times a failure shows.
@@ -79,7 +82,7 @@ struct Marker {
     producer: ProducerName,
     result: TransactionResult,
     retention: Retention,
-    /// True if the last state had it.
+    /// True if the log had it when it last showed that offset.
     is_shown: bool,
 }
 
@@ -101,6 +104,7 @@ pub(super) struct Contract {
     has_cleaned: bool,
     /// The promises that a read has seen kept after a cleaning.
     pub(super) tested: BTreeSet<Promise>,
+    pub(super) situations: BTreeSet<&'static str>,
 }
 
 impl Contract {
@@ -120,11 +124,13 @@ impl Contract {
             has_append_times: configure.timestamp_type == Some(TimestampType::LogAppendTime),
             has_cleaned: false,
             tested: BTreeSet::new(),
+            situations: BTreeSet::new(),
         }
     }
 
     /// Notes an operation that the log has accepted. `first` is the offset in its response.
     pub(super) fn apply(&mut self, operation: &Operation, first: Option<i64>) {
+        self.situations.extend(self.situation_of(operation, first));
         // A retry gets the offset of its first attempt.
         match (operation, first.filter(|first| *first >= self.end)) {
             (Operation::Append(append), Some(first)) => self.append(append, first),
@@ -154,6 +160,20 @@ impl Contract {
         }
         self.replicated = self.replicated.max(self.high_watermark);
         self.allow_removals();
+    }
+
+    fn situation_of(&self, operation: &Operation, first: Option<i64>) -> Option<&'static str> {
+        Some(match operation {
+            Operation::Append(_) if first? < self.end => situations::RETRY,
+            Operation::EndTransaction(end) if end.result == TransactionResult::Abort => situations::ABORT,
+            Operation::Clean(_) if self.open_producer().is_some() => situations::OPEN_TRANSACTION,
+            Operation::Alter(_) => situations::SETTING_CHANGED,
+            Operation::DeleteRecords(offset) if *offset > self.start => situations::RECORDS_DELETED,
+            Operation::Truncate(offset) if self.has_cleaned && *offset < self.end => situations::TRUNCATION,
+            Operation::Crash(Crash { loses_from: Some(offset), .. }) if *offset < self.end => situations::RECORDS_LOST,
+            Operation::Crash(_) | Operation::Restart(_) if self.has_cleaned => situations::RESTART,
+            _ => return None,
+        })
     }
 
     fn append(&mut self, append: &Append, first: i64) {
@@ -364,27 +384,6 @@ impl Contract {
         let index = self.entries.partition_point(|entry| entry.offset() < tombstone.offset());
         self.entries[index].retention.postpone();
         Ok(())
-    }
-
-    /// Judges the markers among the log's batches. A fetch returns them, although a consumer passes on only data.
-    pub(super) fn check_markers(&mut self, log: &[Batch]) -> Vec<Owed> {
-        let mut breaches = Vec::new();
-        let data = log.iter().filter(|it| it.transactional && it.records.iter().any(|record| record.0 >= self.start));
-        let needed: Vec<_> =
-            data.filter_map(|it| Some(self.marker_after(it.first, it.producer.as_ref())?.offset)).collect();
-        for marker in &mut self.markers {
-            let Marker { offset, result, is_shown: was_shown, .. } = *marker;
-            marker.is_shown = log.iter().any(|batch| batch.first == offset && batch.marker == Some(result));
-            if needed.contains(&offset) {
-                marker.retention.postpone();
-            }
-            let may_go = offset < self.start || marker.retention.may_be_over(self.now_ms, self.retention_ms);
-            if was_shown && !marker.is_shown && !may_go {
-                let expected = format!("the marker at {offset} stays for delete.retention.ms after its data is gone");
-                breaches.push((Promise::RetentionHonoured, expected));
-            }
-        }
-        breaches
     }
 
     /// A lookup by time must pass no readable record from that time on, and must return a record's own timestamp.
