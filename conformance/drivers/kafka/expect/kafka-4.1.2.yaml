@@ -747,6 +747,8 @@
 - trace: fencing/commit/no-group-transactional-version-6
   step: '1'
   message: 'answer: expected error GROUP_ID_NOT_FOUND, got error ILLEGAL_GENERATION'
+  harms:
+    the result of txn_commit is wrong: 1=7956b5f3
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
   link: docs/protocols/fencing.md
 - trace: fencing/commit/recreated-topic
@@ -952,6 +954,8 @@
 - trace: fencing/regression/orphan-in-the-static-index
   step: '1.1'
   message: 'answer: expected error UNKNOWN_MEMBER_ID, got error FENCED_INSTANCE_ID'
+  harms:
+    the result of leave is wrong: 2=6905b03a
   reason: Before 4.4 the static index keeps an instance id that its member no longer has.
   link: docs/protocols/fencing.md
 - trace: fencing/regression/slow-handler-commits-with-the-newest-epoch
@@ -982,6 +986,8 @@
 - trace: fencing/transaction/errors-of-version-6
   step: '4'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
+  harms:
+    the result of txn_commit is wrong: 4=03d75d4c
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
   link: docs/protocols/fencing.md
 - trace: replication/finding-known-record-keeps-proposal
@@ -1107,6 +1113,8 @@
 - trace: replication/controller/model/finding/offline-replica-joins-twin
   step: '5'
   message: 'answer: expected error INELIGIBLE_REPLICA, got error NEW_LEADER_ELECTED'
+  harms:
+    the result of control is wrong: 5=dccc6153
   reason: Kafka lacks our fix (docs/findings/offline-replica-joins.md)
 - trace: fencing/subscription/emptied-during-a-hand-over
   step: '1'
@@ -1144,6 +1152,79 @@
   step: '2'
   message: 'answer: expected generation 0, got generation 3'
   reason: Before 4.3, a downgrade ignores an outdated target (KAFKA-20273).
+- target:
+    protocols:
+    - compaction
+    - consumer
+    - fencing
+    - replication
+    kinds:
+    - function
+    - state
+    - wire
+    features:
+    - bytes
+    - checkpoint_damage
+    - checkpoint_on_demand
+    - classic_groups
+    - classic_members
+    - cluster
+    - consumer_clock
+    - controller
+    - controller_checks
+    - controller_events
+    - controller_requests
+    - convergence
+    - crash_in_swap
+    - damaged_files
+    - early_lag_check
+    - followers
+    - future_replica
+    - group_clock
+    - group_downgrade
+    - group_upgrade
+    - high_watermarks
+    - isolated_look_up
+    - join_options
+    - lagging_high_watermark
+    - leader_epochs
+    - log_gaps
+    - log_limits
+    - marker_epochs
+    - max_message_bytes
+    - max_size
+    - max_timestamp_look_up
+    - mixed_versions
+    - network
+    - offsets_retention
+    - old_message_formats
+    - padded_records
+    - power_loss
+    - producer_expiration
+    - reassignments
+    - recovery_state
+    - request_timeouts
+    - restart
+    - rounds_in_steps
+    - segment_deletion
+    - static_members
+    - targets
+    - time_look_up
+    - timers
+    - topics_change
+    - transaction_verification
+    - transactional_logs
+    - transactions
+    - truncation_effects
+    - varied_records
+    - waiting_fetches
+    skipped:
+    - detect_truncation
+    - divergence
+    - fail_over
+    - offset_for_leader_epoch_version
+    - reset
+    - reset_target
 - pinned:
     count: 3188
     subjects_shown: true
