@@ -341,10 +341,12 @@ public final class ReplicationTrace implements Trace {
         ArrayNode snapshots = answer.putArray("snapshots");
         Runnable noteState = () -> {
             ends.accept(broker.log().map(UnifiedLog::logEndOffset).orElse(0L));
+            // Until its first metadata, a restarted broker has its high watermark only in the checkpoint.
+            ObjectNode view = ReplicaView.of(broker, names);
             snapshots.addObject()
-                .put("high_watermark", broker.log().map(UnifiedLog::highWatermark).orElse(0L))
+                .put("high_watermark", view.get("high_watermark").asLong())
                 .put("leader_high_watermark", leader.broker().log().map(UnifiedLog::highWatermark).orElse(0L))
-                .set("records", ReplicaView.of(broker, names).get("log"));
+                .set("records", view.get("log"));
         };
         noteState.run();
         ArrayNode records = JsonNodeFactory.instance.arrayNode().add(record);
