@@ -26,9 +26,28 @@ enum Kind {
 struct Mix {
     kinds: Vec<Kind>,
     largest_batch: usize,
-    /// A history has either clean shutdowns or crashes.
-    crashes: bool,
+    restarts: Restarts,
     loses_power: bool,
+    /// One in so many writes and exchanges involves any replica in place of the leader.
+    stray_odds: usize,
+}
+
+/// A driver may skip one kind, which ends the history. So most histories have only one.
+#[derive(Clone, Copy)]
+enum Restarts {
+    Clean,
+    Crashes,
+    Both,
+}
+
+impl Restarts {
+    fn is_clean(self, dice: &mut Dice<'_>) -> bool {
+        match self {
+            Self::Clean => true,
+            Self::Crashes => false,
+            Self::Both => dice.one_in(2),
+        }
+    }
 }
 
 impl Mix {
@@ -48,19 +67,32 @@ impl Mix {
         Self {
             kinds: weights.into_iter().flat_map(|(kind, weight)| std::iter::repeat_n(kind, weight)).collect(),
             largest_batch: dice.pick(&[1, 1, 3]),
-            crashes: !dice.one_in(3),
+            restarts: if dice.one_in(3) { Restarts::Clean } else { Restarts::Crashes },
             loses_power: dice.one_in(2) && features.contains(&Feature::PowerLoss),
+            stray_odds: 6,
         }
     }
 }
 
-pub(super) fn history(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
-    let rolls = rolls(seed ^ (1 << 62), LONGEST + 1);
+/// The first history of a seed.
+pub(super) fn plain(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
+    history(seed ^ (1 << 62), features, |mix| mix)
+}
+
+/// The second history of every other seed. Its restarts are of both kinds, so that a crash finds what a clean shutdown
+/// has left, and former leaders often write and get messages.
+pub(super) fn unruly(seed: u64, features: &BTreeSet<Feature>) -> Option<Vec<Step>> {
+    let change = |mix| Mix { restarts: Restarts::Both, stray_odds: 2, largest_batch: 3, ..mix };
+    seed.is_multiple_of(2).then(|| history(seed ^ (1 << 61), features, change))
+}
+
+fn history(seed: u64, features: &BTreeSet<Feature>, change: fn(Mix) -> Mix) -> Vec<Step> {
+    let rolls = rolls(seed, LONGEST + 1);
     let mut limits = Limits::default();
     let mut dice = limits.dice(&rolls[0]);
     let length = dice.pick(&LENGTHS);
     let mut leader = dice.pick(&Replica::ALL);
-    let mix = Mix::new(&mut dice, features);
+    let mix = change(Mix::new(&mut dice, features));
     let mut steps = vec![Step::elect(leader)];
     steps.extend(Replica::ALL.into_iter().filter(|it| *it != leader).map(Step::Learn));
     for roll in &rolls[1..=length] {
@@ -73,7 +105,7 @@ fn next(mix: &Mix, leader: &mut Replica, dice: &mut Dice<'_>) -> Vec<Step> {
     let any = dice.pick(&Replica::ALL);
     let followers: Vec<_> = Replica::ALL.into_iter().filter(|it| it != leader).collect();
     let follower = dice.pick(&followers);
-    let with = dice.one_in(6).then_some(any);
+    let with = dice.one_in(mix.stray_odds).then_some(any);
     match dice.pick(&mix.kinds) {
         Kind::Elect => {
             *leader = any;
@@ -105,7 +137,7 @@ fn next(mix: &Mix, leader: &mut Replica, dice: &mut Dice<'_>) -> Vec<Step> {
         Kind::Isr => {
             [Step::Shrink(follower)].into_iter().chain(dice.one_in(2).then_some(Step::Learn(*leader))).collect()
         }
-        Kind::Restart if !mix.crashes => vec![Step::Restart(any), Step::Learn(any)],
+        Kind::Restart if mix.restarts.is_clean(dice) => vec![Step::Restart(any), Step::Learn(any)],
         Kind::Restart if mix.loses_power && dice.one_in(2) => {
             vec![Step::PowerLoss { replica: any, loses: dice.pick(&[1, 1, 2, 5]) }, Step::Learn(any)]
         }

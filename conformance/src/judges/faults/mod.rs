@@ -94,7 +94,7 @@ impl Judge for Faults {
     }
 
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
-        vec![generate::history(seed, &hello.features)]
+        std::iter::once(generate::plain(seed, &hello.features)).chain(generate::unruly(seed, &hello.features)).collect()
     }
 
     fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {

@@ -36,6 +36,19 @@ fn diverged() -> Vec<Step> {
     start([WRITE, exchange(B), delayed(B, A), Step::elect(C), WRITE, Step::Learn(B), delayed(B, B)])
 }
 
+/// B has compared its divergent log with a longer one only once, when C can commit with its other follower.
+fn interrupted_truncation() -> Vec<Step> {
+    start([WRITE, exchange(B), Step::elect(C), WRITE, WRITE, Step::Learn(B), exchange(B), Step::CatchUp(A)])
+}
+
+/// B's records reach A while A still takes itself for the leader. A then writes, and is elected again.
+fn early_records() -> Vec<Step> {
+    let early = || Step::Exchange { follower: A, with: Some(B), delay: None, duplicate: false };
+    let stale_write = Step::Write { at: Some(A), records: 1 };
+    let overtaken = [WRITE, WRITE, exchange(C), Step::elect(B), early(), WRITE, early(), stale_write];
+    start(overtaken.into_iter().chain([Step::elect(A), Step::CatchUp(B), Step::CatchUp(C)]))
+}
+
 /// The scenarios from the texts of KIP-101, KIP-279 and KIP-320, by name.
 pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<Step>)> {
     use Step::{CatchUp, Crash, Learn, PowerLoss, Restart};
@@ -59,6 +72,8 @@ pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<St
         ("kip-320-late-truncation", [diverged(), vec![elect(B), CatchUp(A), CatchUp(C), deliver_all()]].concat()),
         // A record of epoch 0 reaches C after it has written its own.
         ("kip-320-late-records", [half_copied(), vec![elect(C), WRITE, CatchUp(B), deliver_all(), WRITE]].concat()),
+        ("kip-279-interrupted-truncation", interrupted_truncation()),
+        ("kip-320-early-records", early_records()),
         ("kip-320-late-high-watermark", [acknowledged(), vec![elect(B), Learn(C), deliver_all()]].concat()),
     ];
     if features.contains(&Feature::Restart) {
@@ -68,6 +83,9 @@ pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<St
     if features.contains(&Feature::Restart) && features.contains(&Feature::PowerLoss) {
         let loss = PowerLoss { replica: B, loses: 1 };
         all.push(("kip-101-power-loss", [acknowledged(), vec![loss, elect(B), WRITE, CatchUp(A)]].concat()));
+        // The high watermark of B's clean shutdown is still on its disk when it loses that record.
+        let loss = PowerLoss { replica: B, loses: 1 };
+        all.push(("kip-101-old-checkpoint", start([CatchUp(B), Restart(B), Learn(B), loss])));
     }
     all
 }
