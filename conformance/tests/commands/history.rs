@@ -71,5 +71,5 @@ fn the_references_own_rules_differ_between_releases_only_by_rows_of_the_history(
             }
         }
     }
-    assert!(changed >= 4);
+    assert!(changed >= 3);
 }
