@@ -20,6 +20,10 @@ pub(super) fn draw(canvas: &mut Canvas, timeline: &Timeline, step: usize, focus:
     let frame = &timeline.frames[step];
     let title = if step == 0 { "Initial state".to_owned() } else { format!("After step {step}: {}", frame.action) };
     canvas.y = canvas.text("strong", (MARGIN, canvas.y + MARGIN), RIGHT - MARGIN, &title) + 8;
+    // The diagram has the same decisions, but a long one ends below the window.
+    for event in frame.scene.events.iter().filter(|_| step > 0) {
+        canvas.y = canvas.text("note", (MARGIN, canvas.y - 4), RIGHT - MARGIN, &format!("=> {}", event.text)) + 8;
+    }
     let violation = timeline.violation(step, focus);
     if timeline.has_pictures() {
         let harm = violation.filter(|violation| violation.since == step).and_then(|violation| violation.harm.as_ref());
@@ -107,7 +111,9 @@ impl Grid<'_> {
 
     fn facts(&mut self, row: &Row, before: &Row, (left, top): Point) -> usize {
         let (mut x, mut y, mut bottom) = (left, top, top);
-        for fact @ (name, value) in &row.facts {
+        let cleared = before.facts.iter().filter(|(name, _)| row.value(name).is_none());
+        let cleared: Vec<_> = cleared.map(|(name, _)| (*name, "cleared".to_owned())).collect();
+        for fact @ (name, value) in row.facts.iter().chain(&cleared) {
             let (star, class) = if before.facts.contains(fact) { ("", "chip") } else { ("*", "chip changed") };
             let is_marked = self.harm.facts.iter().any(|(at, marked)| *at == row.name && marked == name);
             let (sign, class) = if is_marked { ("!", "chip offending") } else { ("", class) };

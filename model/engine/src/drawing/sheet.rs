@@ -86,7 +86,7 @@ struct Line {
 #[derive(Default, Serialize)]
 struct Value {
     name: &'static str,
-    /// `None` if only the other run has it.
+    /// `None` if only the other run or the previous state has it.
     text: Option<String>,
     is_changed: bool,
     is_culprit: bool,
@@ -237,6 +237,11 @@ impl Context<'_> {
         let only_there =
             self.other.iter().flat_map(|other| other.value_names()).filter(|name| row.value(name).is_none());
         facts.extend(only_there.map(|name| self.value(name)));
+        for (name, _) in &self.before.facts {
+            if row.value(name).is_none() && facts.iter().all(|fact| fact.name != *name) {
+                facts.push(self.value(name));
+            }
+        }
         let is_marked = self.harm.marks.iter().any(|(name, ..)| *name == row.name);
         let has_cells = [row].into_iter().chain(self.other).any(|row| !row.cells.is_empty());
         let is_on_grid = row.removal.is_some() || has_cells || !row.pointers.is_empty() || is_marked;
