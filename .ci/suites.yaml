@@ -270,6 +270,11 @@ sweeps:
     needs: [chromium, node, programs]
     pages: [docs/findings/*.md]
     run: bash .ci/checks/explorer.sh
+  firefox:
+    guards: The same tests pass in Firefox.
+    inputs: [model/src/explorer/web, model/tests/browser]
+    needs: [firefox, node, programs]
+    run: FIREFOX=$(command -v firefox-esr || command -v firefox) bash .ci/checks/explorer.sh
 
 demos:
   latest:

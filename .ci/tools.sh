@@ -58,6 +58,12 @@ need_chromium() {
   have chromium || { apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium; } || lacks Chromium
 }
 
+# Debian calls it firefox-esr.
+need_firefox() {
+  have firefox-esr || have firefox || { apt-get update -qq && apt-get install -y -qq --no-install-recommends firefox-esr; } ||
+    lacks Firefox
+}
+
 need_node() { node --version | grep -E '^v(2[6-9]|[3-9][0-9])' || lacks "Node.js 26"; }
 
 # pinned NAME: prints the version of a program.

@@ -14,6 +14,8 @@ use crate::check::outcome::CheckResult;
 use crate::check::verdict::{self, Answer};
 use crate::hunt::json::{HuntReport, HuntVerdict};
 use crate::hunt::{self, HuntResult};
+use crate::render::check::question::QuestionResult;
+use crate::render::check::summary::Summary;
 
 /// The JSON report of `fencepost-model check` and `fencepost-model hunt`.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
@@ -27,6 +29,12 @@ pub(crate) struct Report {
     /// The error that has ended the run, or a note that the run has not finished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) error: Option<String>,
+    /// The last line of a check, after its first word.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) conclusion: Option<String>,
+    /// A check's result for each question, in words, and in the order of `verdicts`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) questions: Vec<QuestionResult>,
     #[serde(flatten)]
     pub(crate) body: Body,
 }
@@ -98,11 +106,23 @@ impl Found {
 
 impl Report {
     fn new(exit_code: u8, body: Body) -> Self {
-        Self { version: env!("CARGO_PKG_VERSION").to_owned(), exit_code, error: None, body }
+        Self {
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            exit_code,
+            error: None,
+            conclusion: None,
+            questions: Vec::new(),
+            body,
+        }
     }
 
     pub(crate) fn of_check(outcome: &CheckResult) -> Self {
-        Self::new(outcome.conclusion().exit_code(), Body::Check(outcome.detailed_report()))
+        let summary = Summary::new(outcome, false);
+        Self {
+            conclusion: Some(summary.conclusion()),
+            questions: summary.questions(),
+            ..Self::new(outcome.conclusion().exit_code(), Body::Check(outcome.detailed_report()))
+        }
     }
 
     pub(crate) fn of_hunts(outcomes: &[HuntResult]) -> Self {

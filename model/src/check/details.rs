@@ -19,13 +19,13 @@ use crate::story::{Impossible, LeftOut};
 /// What the line of one violated property adds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-pub(super) struct OfViolation {
+pub(crate) struct OfViolation {
     /// The property's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<String>,
     /// False if only a random walk found the violation, so that a shorter one may exist.
     #[serde(skip_serializing_if = "Option::is_none")]
-    shortest: Option<bool>,
+    pub(crate) shortest: Option<bool>,
     /// What the change does to it, if the configuration has a baseline.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) change: Option<Effect>,
@@ -33,7 +33,7 @@ pub(super) struct OfViolation {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) other_configuration: Option<String>,
     #[serde(flatten)]
-    cause: CauseKeys,
+    pub(crate) cause: CauseKeys,
 }
 
 impl OfViolation {
@@ -52,13 +52,13 @@ impl OfViolation {
 /// What the summary line of a configuration adds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-pub(super) struct OfRun {
+pub(crate) struct OfRun {
     /// The search that decided.
     #[serde(skip_serializing_if = "Option::is_none")]
     engine: Option<String>,
     /// The question file.
     #[serde(skip_serializing_if = "Option::is_none")]
-    file: Option<String>,
+    pub(crate) file: Option<String>,
     /// The name that the user typed.
     #[serde(skip_serializing_if = "Option::is_none")]
     asked: Option<String>,
@@ -74,7 +74,7 @@ pub(super) struct OfRun {
     story: Option<Told>,
     /// Why the run tested nothing, or not one of the user's changes.
     #[serde(skip_serializing_if = "Option::is_none")]
-    untested: Option<String>,
+    pub(crate) untested: Option<String>,
     /// Enabled faults that never occurred, and missing work.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<String>,

@@ -70,18 +70,6 @@ impl OwnCheck {
     }
 }
 
-/// The sentences about the rules of `question` that take no effect, or the limit that left one undecided.
-pub(crate) fn idle_rules(question: &Question, registry: &Registry, limits: &Limits) -> Result<Vec<String>, StopReason> {
-    let config = registry.configure(question).expect("the question has been searched");
-    let rules = without_each_rule(question, &config, &|other| registry.configure(other).ok());
-    let remarks = rules.iter().filter_map(|(key, without)| idle_rule(key, [&config, without], None, limits));
-    let sentence = |remark| match remark {
-        Remark::Cut(cut, _) => Err(cut),
-        Remark::Untested(_, sentence) | Remark::Difference(sentence) => Ok(sentence),
-    };
-    remarks.map(sentence).collect()
-}
-
 /// A remark unless some state that `with` reaches has other successors in `without`, which lacks the rule `key`.
 pub(super) fn idle_rule(
     key: &str,

@@ -103,7 +103,7 @@ impl Run {
         }
     }
 
-    pub(super) fn counted(&self) -> &Counted {
+    pub(crate) fn counted(&self) -> &Counted {
         self.results.counted.as_ref().expect("every configuration is counted")
     }
 
@@ -286,7 +286,7 @@ impl CheckResult {
     }
 
     /// The violations of the run's baseline that the user's change fixes, or for which that is undecided.
-    fn fixed_by(&self, run: &Run) -> Vec<Verdict> {
+    pub(crate) fn fixed_by(&self, run: &Run) -> Vec<Verdict> {
         let is_users = run.job.is_asked || run.job.expects == Expects::Baseline;
         let Some(baseline) = run.job.baseline.as_ref().and_then(|config| self.column(config)) else {
             return Vec::new();

@@ -4,6 +4,7 @@ use std::time::Instant;
 
 use fencepost_bugs::KafkaRelease;
 use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::path::Indices;
 use fencepost_engine::program;
 use fencepost_engine::runs::Shortest;
 use fencepost_registry::{ModelInstance, Registry};
@@ -23,6 +24,8 @@ const VARIATION_STATES: u64 = 20_000;
 pub(crate) struct StoryReport {
     pub(crate) story: Story,
     pub(crate) impossible: Option<Impossible>,
+    /// The calmest run and then that of each violation, each with the story's steps as its headings.
+    pub(crate) runs: Vec<(Indices, Vec<(usize, String)>)>,
     /// The limit of the model that kept the story from being told to its end.
     pub(crate) limit: Option<Impossible>,
     /// Why the consumer does not read on after the last step.
@@ -75,9 +78,11 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, St
     };
     let conditions = (instance.properties().len()..).zip(instance.conditions());
     let is_unexpected = |stop: &Impossible| check.expected.impossible != Some(stop.step);
+    let runs = std::iter::once(&played.calm).chain(played.violations.values());
     let story_report = StoryReport {
         is_stuck: limit.is_none() && impossible.as_ref().is_some_and(is_unexpected),
         story: story.clone(),
+        runs: runs.map(|run| (run.path.clone(), story.headings(run))).collect(),
         impossible,
         limit,
         stall,

@@ -88,9 +88,9 @@ pub struct Verdict {
     /// The resident memory of the process at the end of the search, in bytes.
     pub memory_bytes: u64,
     #[serde(flatten)]
-    pub(super) of_run: OfRun,
+    pub(crate) of_run: OfRun,
     #[serde(flatten)]
-    pub(super) of_violation: OfViolation,
+    pub(crate) of_violation: OfViolation,
 }
 
 impl Verdict {

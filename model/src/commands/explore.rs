@@ -7,10 +7,12 @@ use std::process::{Command, Stdio};
 use clap::Args;
 use fencepost_engine::limits::StopReason;
 use fencepost_engine::path::Indices;
+use fencepost_fixtures::program::printable;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 
-use super::gallery::Questions;
+use super::questions::{Questions, options};
 use crate::cause::Diagnoser;
+use crate::check::plan::Plan;
 use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::OwnPages;
@@ -20,12 +22,12 @@ use crate::explorer::{address, backend, search, server};
 use crate::render::steps::{counted, first_violations};
 use crate::render::trace;
 use crate::request::deadline::read_in_time;
-use crate::request::limits::{LimitArgs, Watchdog, threads};
+use crate::request::limits::{LimitArgs, Watchdog};
 use crate::request::overrides::Overrides;
 use crate::request::own_steps::OwnSteps;
 use crate::request::question_files::files_of;
 use crate::request::scenario::{Request, Scenario};
-use crate::request::selection::{self, Search, Selection, without_stored_results};
+use crate::request::selection::{self, Search, Selection};
 use crate::request::{advice, cell};
 use crate::route::{Column, Proposal};
 use crate::terminal::{print, warn};
@@ -86,12 +88,17 @@ impl Arguments {
             return Ok(0);
         }
         if let Some(configuration) = &self.search {
-            let (instance, limits) = (registry.resolve(configuration)?, self.limits.without_signals());
+            let limits = self.limits.without_signals();
             let watched = limits.clone();
             let _watchdog = Watchdog::start(&limits, move |_| search::report_stuck(&watched));
-            search::run(instance, limits, threads(None), registry);
+            search::run(plan_of(configuration, registry)?, &options(limits), registry)?;
             return Ok(0);
         }
+        let typed = self
+            .config
+            .clone()
+            .or_else(|| Some(self.overrides.files.first()?.display().to_string()))
+            .unwrap_or_default();
         let folder = self.config.take_if(|name| Path::new(name).is_dir());
         self.overrides.files.extend(folder.map(PathBuf::from));
         self.config.iter_mut().for_each(|name| self.overrides.take_file(name));
@@ -125,6 +132,7 @@ impl Arguments {
                 path: path.clone(),
                 property: property.map(str::to_owned),
                 title: title.clone().or_else(|| self.overrides.title()),
+                page: None,
             });
         } else if !has_several
             && (self.config.is_some() || self.trace.is_some() || self.violates.is_some() || !self.overrides.is_empty())
@@ -139,23 +147,11 @@ impl Arguments {
         let bug = bug.filter(|_| is_unchanged);
         let named = bug.as_ref().and_then(|bug| Counterexample::named(bug, registry));
         let mut own = OwnPages::default();
-        match (&mut view, &scenario) {
+        match (&mut view, &named) {
             // The page of a bug is always served.
-            (Some(view), _) if named.is_some() => view.title = named.as_ref().map(|page| page.title.clone()),
-            (Some(view), Some(chosen)) => match chosen.page(registry) {
-                Some(page) => own.add(None, view.title.as_deref(), vec![page]),
-                None if chosen.headings.is_empty() => {}
-                None => own.add_plain(None, chosen.plain_run()),
-            },
-            (Some(view), None) => own.add(None, None, Vec::from_iter(page_of(view, registry))),
-            (None, _) => {
-                let checks = self.overrides.checks(&[], None, registry)?;
-                let defaults =
-                    if has_several || report.is_some() { Vec::new() } else { without_stored_results(registry) };
-                let mut questions = Questions::answer(&checks, &defaults, self.limits.without_signals(), registry)?;
-                report.iter().try_for_each(|report| questions.read(Path::new(report)))?;
-                own = questions.pages;
-            }
+            (Some(view), Some(page)) => view.title = Some(page.title.clone()),
+            (Some(view), None) => own = self.pages_of(view, scenario.as_ref(), registry)?,
+            (None, _) => own = self.results(has_several, report.as_deref(), registry)?,
         }
         let (listener, address) = address::listen(&self.address)?;
         match bug.as_ref().filter(|bug| *bug.shown() != bug.shortest) {
@@ -165,22 +161,69 @@ impl Arguments {
             }
             None => view.iter().try_for_each(|view| print_violations(view.instance.as_ref(), &view.path))?,
         }
-        let page = named.as_ref().map(|page| page.slug.as_str()).or(own.slugs().next()).filter(|_| view.is_some());
+        let page = view.as_ref().and_then(|view| {
+            let violation = own.counterexamples.iter().find(|page| Some(page.property_id) == view.property.as_deref());
+            named.as_ref().or(violation).map(|page| page.slug.as_str()).or(own.slugs().next())
+        });
         let url = announce(address, view.as_ref(), page, is_named)?;
+        if let Some(view) = &mut view {
+            view.page = page.map(str::to_owned);
+            // A configuration's name has the model's own rules, which can read as the opposite of the user's.
+            if view.title.is_none() && !self.overrides.is_empty() {
+                view.title = Some(printable(&self.overrides.after(&typed)));
+            }
+        }
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
+        server::serve((listener, &self.address), registry, view, own, self.limit_flags())
+            .map_err(|source| address::ServeError::Bind { address, source })?;
+        Ok(0)
+    }
+
+    /// The pages of the run that the explorer opens with.
+    fn pages_of(
+        &self,
+        view: &mut View,
+        scenario: Option<&Scenario>,
+        registry: &Registry,
+    ) -> Result<OwnPages, CliError> {
+        let mut own = OwnPages::default();
+        match scenario {
+            // A story that no flag continues has a result.
+            Some(chosen) if chosen.story.is_some() && self.steps.is_empty() => {
+                return self.results(true, None, registry);
+            }
+            Some(chosen) => match chosen.page(registry) {
+                Some(page) => own.counterexamples.push(page.titled(view.title.as_deref())),
+                None if chosen.headings.is_empty() => {}
+                None => own.plain.push(chosen.plain_run()),
+            },
+            None => own.counterexamples.extend(page_of(view, registry)),
+        }
+        Ok(own)
+    }
+
+    /// The results of the question files, or of a report, or else of the user's own protocols.
+    fn results(&self, has_files: bool, report: Option<&str>, registry: &Registry) -> Result<OwnPages, CliError> {
+        let mut questions = Questions::new(self.limits.without_signals(), registry);
+        match report {
+            Some(report) => questions.read(Path::new(report))?,
+            None if has_files => questions.check(&[], &self.overrides)?,
+            None => questions.search_own_protocols()?,
+        }
+        Ok(questions.pages)
+    }
+
+    /// The limits of "Run to completion".
+    fn limit_flags(&self) -> search::LimitFlags {
         let LimitArgs { time_limit, state_limit, memory_limit, .. } = self.limits;
         let limits = [
             (StopReason::Time, "time", time_limit),
             (StopReason::States, "state", state_limit),
             (StopReason::Memory, "memory", Some(memory_limit)),
         ];
-        let limits =
-            limits.into_iter().filter_map(|(cut, name, value)| Some((cut, format!("--{name}-limit={}", value?))));
-        server::serve((listener, &self.address), registry, view, own, limits.collect())
-            .map_err(|source| address::ServeError::Bind { address, source })?;
-        Ok(0)
+        limits.into_iter().filter_map(|(cut, name, value)| Some((cut, format!("--{name}-limit={}", value?)))).collect()
     }
 
     /// Returns `None` if the requested property has no counterexample.
@@ -198,7 +241,7 @@ impl Arguments {
             None => Selection::named(name, self.violates.as_deref(), overrides, &Search::start(limits), registry)?,
         };
         let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
-        Ok(path.map(|path| View { instance, path, property, title: overrides.title() }))
+        Ok(path.map(|path| View { instance, path, property, title: overrides.title(), page: None }))
     }
 
     /// True if the arguments are several question files, and no flag needs a single one.
@@ -218,6 +261,20 @@ impl Arguments {
         };
         Scenario::requested(Request { name: &name, violates: violates.as_deref(), steps, overrides, limits }, registry)
     }
+}
+
+/// The check that "Run to completion" runs: that of the configuration's row in the matrix, or else of a question.
+fn plan_of(configuration: &str, registry: &Registry) -> Result<Plan, CliError> {
+    let mut plan = Plan::default();
+    let mut shipped = registry.protocols.iter().filter(|entry| entry.shipped.is_some());
+    if shipped.any(|entry| entry.instance(configuration).is_some()) {
+        plan.add_rows(&[configuration.to_owned()], true, registry)?;
+    } else {
+        for question in Overrides::default().checks(&[configuration], None, registry)? {
+            plan.add_question(question, None);
+        }
+    }
+    Ok(plan)
 }
 
 /// Creates the page of the view's violation, and gives the view its title.

@@ -1,38 +1,29 @@
 //! `fencepost-model gallery`.
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
-use std::time::Instant;
 use std::{fs, io};
 
 use clap::Args;
-use fencepost_engine::flags::ones;
-use fencepost_engine::limits::Limits;
-use fencepost_engine::path::Indices;
 use fencepost_fixtures::program::counted;
-use fencepost_registry::{ModelInstance, Registry, UnknownName, matches};
+use fencepost_registry::{Registry, UnknownName, matches};
 use fencepost_run::OutputFolder;
+use fencepost_run::ledger::{Cause, Ledger};
 
-use crate::cause::{Diagnoser, harm_rank};
-use crate::check::own::OwnCheck;
-use crate::check::scope::Unviolated;
+use super::questions::Questions;
 use crate::error::CliError;
+use crate::explorer::annotations::annotations;
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
-use crate::explorer::own::{OwnPages, PlainRun};
+use crate::explorer::own::OwnPages;
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
-use crate::explorer::report::{Reader, is_report};
-use crate::render::check::scope;
+use crate::explorer::report::is_report;
 use crate::request::limits::{CUT_SHORT, LimitArgs};
 use crate::request::overrides::Overrides;
 use crate::request::question_files::is_question;
-use crate::request::scenario::Scenario;
-use crate::request::selection::{Search, modelled, without_stored_results};
+use crate::request::selection::modelled;
 use crate::route::{Proposal, bugs_named};
-use crate::story::Story;
 use crate::terminal::{print, warn};
 
-const ERROR: u8 = 2;
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
 
 #[derive(Debug, Args)]
@@ -47,6 +38,12 @@ pub(super) struct Arguments {
     /// Only the KIPs, Jira ids, findings, files, JSON reports, trace ids or configurations that match; any other configuration is searched [default: all]
     #[arg(value_name = "GLOB")]
     globs: Vec<String>,
+    /// Also write DIR/annotations.txt, with the GitHub workflow commands that mark each failing question file
+    #[arg(long, help_heading = "Reports")]
+    annotations: bool,
+    /// Also exit with 1 or 3 if a check or a hunt has, so that one exit code stands for all reports
+    #[arg(long, help_heading = "Reports")]
+    strict: bool,
     #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
     #[command(flatten, next_help_heading = "Limits")]
@@ -61,53 +58,76 @@ impl Arguments {
         let is_whole = self.globs.is_empty() && self.overrides.is_empty() && reports.is_empty();
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
         let limits = self.limits.without_signals();
-        let (mut questions, stored) = self.select(is_whole, limits.clone(), registry)?;
-        // Each question gets its pages, because its search may have used up the time. The others get what is left.
-        let answered = questions.pages.counterexamples.len();
+        let (names, stored) = self.select(is_whole, registry)?;
+        let mut questions = Questions::new(limits.clone(), registry);
+        questions.check(&names, &self.overrides)?;
+        if is_whole {
+            questions.search_own_protocols()?;
+        }
         reports.iter().try_for_each(|report| questions.read(Path::new(report)))?;
-        let Questions { pages: own, mut is_cut, .. } = questions;
+        let mut own = questions.pages;
         let pages = Pages::new(Mode::Static, registry);
-        let wanted = own.counterexamples.len() + own.left_out + stored.len();
-        let mut entries = Vec::new();
-        let mut texts = Vec::new();
-        for entry in own.counterexamples.into_iter().chain(stored) {
-            if entries.len() >= answered && limits.stopped().is_some() {
-                break;
+        // The index links to each of the user's own pages. The stored ones get the time that is left.
+        let mut entries = std::mem::take(&mut own.counterexamples);
+        let mut texts = entries.iter().map(|entry| pages.counterexample(entry)).collect::<Result<Vec<_>, _>>()?;
+        for entry in stored {
+            if limits.stopped().is_some() {
+                own.left_out += 1;
+                continue;
             }
             texts.push(pages.counterexample(&entry)?);
             entries.push(entry);
         }
-        if entries.len() < wanted {
-            warn(&format!("the time limit left out {} of {wanted} counterexamples", wanted - entries.len()));
-            is_cut = true;
-        }
-        let complete = is_whole && entries.len() == wanted;
+        let complete = is_whole && own.left_out == 0;
         let listed = listed_findings(&entries, complete);
         let findings = linked_findings(&entries, &listed);
         // The index comes first, because it marks the directory as a gallery if the run is interrupted.
-        let index = pages.index((&entries, &own.plain), &own.headlines, &listed, complete, None);
-        let mut files = vec![("index.html".to_owned(), index)];
+        let mut files = vec![("index.html".to_owned(), pages.index(&entries, &own, &listed, complete, None))];
         files.extend(findings.iter().map(|one| (manual::file(one), pages.finding(one, &findings, &entries))));
         files.extend(entries.iter().map(|entry| format!("{}.html", entry.slug)).zip(texts));
         files.extend(own.plain.iter().filter_map(|run| Some((format!("{}.html", run.slug), pages.plain(run)?))));
+        files.extend(own.reviews.iter().map(|page| (format!("{}.html", page.slug), pages.review(page))));
         let count = counted(files.len(), "page", "pages");
         files.extend(ASSETS.map(|(name, text)| (name.to_owned(), text.to_owned())));
+        if self.annotations {
+            files.push(("annotations.txt".to_owned(), annotations(&own.subjects)));
+        }
         let mut folder = OutputFolder::open(&self.out)?;
         let written = self.write(&mut folder, &files);
         folder.save_manifest()?;
         written?;
+        for subject in &own.subjects {
+            subject.failure_line().map(print).transpose()?;
+        }
         print(format!("Wrote {count}. Open {}\n", self.out.join("index.html").display()))?;
-        // The pages of a run that ended with an error, or was cut short, may lack violations.
-        let has_exit_code = |code| own.headlines.iter().any(|headline| headline.exit_code == code);
-        if has_exit_code(ERROR) {
-            warn("a report's run has ended with an error, or did not test all that it was given");
-            return Ok(ERROR);
+        Ok(self.exit_code(&own))
+    }
+
+    /// The pages of a run that ended with an error, or was cut short, may lack violations.
+    fn exit_code(&self, own: &OwnPages) -> u8 {
+        let mut ledger = Ledger::default();
+        ledger.require("the gallery", true, String::new);
+        if own.left_out > 0 {
+            warn(&format!("the time limit left out {}", counted(own.left_out, "counterexample", "counterexamples")));
         }
-        if has_exit_code(CUT_SHORT) {
-            warn("a report's run was cut short");
-            is_cut = true;
+        if own.left_out > 0 || own.is_cut {
+            ledger.mark(Cause::CutShort);
         }
-        Ok(if is_cut { CUT_SHORT } else { 0 })
+        for headline in &own.headlines {
+            match headline.exit_code {
+                1 if self.strict => ledger.mark(Cause::Unexpected),
+                3 if self.strict => ledger.mark(Cause::Stale),
+                0 | 1 | 3 => {}
+                4 => ledger.mark(Cause::CutShort),
+                _ => ledger.mark(Cause::Error),
+            }
+        }
+        if ledger.has(Cause::Error) {
+            warn("a check or a hunt has ended with an error, or did not test all that it was given");
+        } else if own.is_cut || own.headlines.iter().any(|headline| headline.exit_code == CUT_SHORT) {
+            warn("a check or a hunt was cut short, or is undecided");
+        }
+        ledger.close().exit_code()
     }
 
     /// The arguments, with each bug under its own name, or under its configuration's if the flags change that. A known
@@ -129,14 +149,9 @@ impl Arguments {
         Ok(all)
     }
 
-    /// Returns the pages of the user's questions, and the stored counterexamples that the arguments name.
-    fn select<'a>(
-        &self,
-        is_whole: bool,
-        limits: Limits,
-        registry: &'a Registry,
-    ) -> Result<(Questions<'a>, Vec<Counterexample>), CliError> {
-        let mut stored = counterexamples(registry);
+    /// Returns the configurations to check, and the stored counterexamples that the arguments name.
+    fn select(&self, is_whole: bool, registry: &Registry) -> Result<(Vec<String>, Vec<Counterexample>), CliError> {
+        let mut stored = if is_whole || !self.globs.is_empty() { counterexamples(registry) } else { Vec::new() };
         let selects = |entry: &Counterexample, globs: &[String]| {
             globs.iter().any(|glob| matches(glob, &entry.name) || matches(glob, &entry.configuration))
         };
@@ -148,31 +163,31 @@ impl Arguments {
             if is_stored && !self.overrides.change_keys() {
                 globs.extend(expanded);
             } else if glob.contains(':') || registry.resolve(glob).is_ok() {
-                names.push(glob.as_str());
+                names.push(glob.clone());
             } else if is_stored {
                 return Err(CliError::Usage(NEEDS_NAME));
             } else {
                 return Err(UnknownName::new("counterexample", glob, stored.into_iter().map(|entry| entry.name)).into());
             }
         }
-        let checks = self.overrides.checks(&names, None, registry)?;
-        let mut defaults = Vec::new();
-        if is_whole {
-            defaults = without_stored_results(registry);
-        } else if checks.is_empty() && globs.is_empty() && !self.overrides.is_empty() {
+        if names.is_empty() && self.overrides.files.is_empty() && !self.overrides.is_empty() {
             return Err(CliError::Usage(NEEDS_NAME));
-        } else {
+        }
+        if !is_whole {
             stored.retain(|entry| selects(entry, &globs));
         }
-        Ok((Questions::answer(&checks, &defaults, limits, registry)?, stored))
+        Ok((names, stored))
     }
 
-    /// Writes each file's text under its name, unless one of them cannot be written.
+    /// Writes each file's text under its name, unless one of them cannot be written. Then removes the earlier pages.
     fn write(&self, folder: &mut OutputFolder<'_>, files: &[(String, String)]) -> Result<(), CliError> {
         files.iter().try_for_each(|(name, _)| folder.check(&self.out.join(name)))?;
         for (name, text) in files {
             let change = folder.write(&self.out.join(name), text)?;
             change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
+        }
+        for edited in folder.remove_untouched()? {
+            warn(&format!("{} is no longer part of the gallery, but was kept because it was edited", edited.display()));
         }
         Ok(())
     }
@@ -184,117 +199,4 @@ impl Arguments {
         }
         Err(io::Error::other("the directory is not empty and is not a gallery; choose another with --out"))
     }
-}
-
-/// The pages of a user's questions. Each question gets at least one, whatever its result.
-pub(super) struct Questions<'a> {
-    pub(super) pages: OwnPages,
-    /// True if a limit has ended a search.
-    is_cut: bool,
-    /// All questions share the time limit.
-    limits: Limits,
-    registry: &'a Registry,
-}
-
-impl<'a> Questions<'a> {
-    /// Plays the stories first, because a search can use up the time. `defaults` are further configurations to search.
-    pub(super) fn answer(
-        checks: &[OwnCheck],
-        defaults: &[Arc<dyn ModelInstance>],
-        limits: Limits,
-        registry: &'a Registry,
-    ) -> Result<Self, CliError> {
-        let mut all = Self { pages: OwnPages::default(), is_cut: false, limits, registry };
-        for check in checks {
-            check.config.warnings.iter().chain(&check.config.assumptions).for_each(|one| warn(one));
-            check.story.iter().try_for_each(|story| all.play(check, story))?;
-        }
-        for check in checks.iter().filter(|check| check.story.is_none()) {
-            all.search(&check.config.instance, Some(check));
-        }
-        for instance in defaults {
-            all.search(instance, None);
-        }
-        Ok(all)
-    }
-
-    /// Adds the violations of a JSON report.
-    pub(super) fn read(&mut self, report: &Path) -> Result<(), CliError> {
-        // Naming the causes must leave time to write their pages.
-        let now = Instant::now();
-        let deadline = self.limits.deadline.map(|end| now + end.saturating_duration_since(now) / 2);
-        let limits = &Limits { deadline, ..self.limits.clone() };
-        let read = Reader { pages: &mut self.pages, file: report, limits, registry: self.registry }.read();
-        read.map_err(|error| CliError::Invalid(format!("{}: {error}", report.display())))
-    }
-
-    fn play(&mut self, check: &OwnCheck, story: &Story) -> Result<(), CliError> {
-        let told = Scenario::of_story(check, story, None, &Search::within(self.limits.clone()));
-        let scenario = match told {
-            Err(undecided @ CliError::Undecided { .. }) => {
-                self.is_cut = true;
-                self.without_steps(&check.config.instance, Some(check), undecided.to_string());
-                return Ok(());
-            }
-            other => other?,
-        };
-        scenario.problem.iter().for_each(|problem| warn(&format!("{}: {problem}", check.arguments)));
-        self.is_cut |= scenario.problem.is_some() && self.limits.stopped().is_some();
-        match scenario.page(self.registry) {
-            Some(page) => self.pages.add(check.file.as_deref(), check.title.as_deref(), vec![page]),
-            None => self.pages.add_plain(check.file.as_deref(), scenario.plain_run()),
-        }
-        Ok(())
-    }
-
-    /// Adds the violations of a configuration, the most harmful first. Those that were found before a limit count too.
-    fn search(&mut self, shared: &Arc<dyn ModelInstance>, check: Option<&OwnCheck>) {
-        let (instance, search) = (shared.as_ref(), Search::within(self.limits.clone()));
-        let ((counted, survey), properties, name) =
-            (search.count(instance, None), instance.properties(), instance.name());
-        let shortest = |index| Some((index, search.shortest(instance, survey.as_ref(), index).path?));
-        let mut violated: Vec<_> = ones(counted.failed).filter_map(shortest).collect();
-        let cut = counted.cut.or(self.limits.stopped().filter(|_| violated.len() < ones(counted.failed).count()));
-        drop((search, survey));
-        violated.sort_by_key(|(index, _)| harm_rank(instance.model(), properties[*index].id));
-        self.is_cut |= cut.is_some();
-        let undecided =
-            cut.map(|cut| format!("The search of {name} was cut short ({cut}), so it may have missed violations."));
-        let rest = Unviolated::of(instance, &counted);
-        if violated.is_empty() {
-            let passed = rest.map(|rest| {
-                let how = if rest.sampled { " on random walks, which prove nothing" } else { "" };
-                format!("{name} has no counterexample{how}.\n{}", scope::open_points(instance, &rest))
-            });
-            return self.without_steps(shared, check, undecided.or(passed).expect("a search is complete or cut short"));
-        }
-        let warnings =
-            rest.iter().flat_map(|rest| rest.warnings(&|_| true)).map(|warning| format!("{name}: {warning}"));
-        warnings.chain(undecided.clone()).for_each(|warning| warn(&warning));
-        let page = |(index, path): (usize, Indices)| {
-            let has_time = self.limits.stopped().is_none();
-            let cause =
-                has_time.then(|| Diagnoser::quick(self.registry).diagnose_path(instance, &path, properties[index].id));
-            let mut page = Counterexample::own(shared, index, path, cause.flatten());
-            page.notes.extend(undecided.clone());
-            page.notes.extend((!has_time).then(|| "No time was left to name the cause.".to_owned()));
-            page
-        };
-        let pages = violated.into_iter().map(page).collect();
-        self.pages.add(file_of(check), check.and_then(|check| check.title.as_deref()), pages);
-    }
-
-    /// Prints the result of a question that has no steps to show, and gives it a page with its initial state.
-    fn without_steps(&mut self, instance: &Arc<dyn ModelInstance>, check: Option<&OwnCheck>, result: String) {
-        warn(&result);
-        let title = check.and_then(|check| check.title.clone()).unwrap_or_else(|| instance.name().to_owned());
-        self.pages.add_plain(
-            file_of(check),
-            PlainRun::new(instance, Indices(vec![0]), Some(title), Vec::new(), vec![result]),
-        );
-    }
-}
-
-fn file_of(check: Option<&OwnCheck>) -> Option<&Path> {
-    check?.file.as_deref()
 }

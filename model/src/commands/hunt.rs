@@ -84,11 +84,14 @@ pub(super) struct Arguments {
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
     /// The causes for which the hunt exits with 1 [default: new if the design has a change, and otherwise any]
-    #[arg(long, value_enum, value_name = "CAUSES", help_heading = "Reports")]
+    #[arg(long, value_enum, value_name = "CAUSES", overrides_with = "fail_on", help_heading = "Reports")]
     fail_on: Option<FailOn>,
     /// Write a question file for each cause into this directory; it fails with the bug, and passes with the fix that it names
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     save: Option<PathBuf>,
+    /// Save only the causes that fail the hunt, and spend about a tenth of its work on checking their files
+    #[arg(long, requires = "save", help_heading = "Reports")]
+    only_failing: bool,
     /// Write a trace for each added harm into this directory; the baseline passes it, and the change fails it
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     export: Option<PathBuf>,
@@ -268,7 +271,8 @@ impl Arguments {
         registry: &Registry,
     ) -> Result<(), CliError> {
         let root = self.save.as_deref().expect("--save has opened the folder");
-        let cuts = save(outcomes, folder, root, &Checker::new(registry, threads(self.threads), self.limits(deadline)))?;
+        let checker = Checker::new(registry, threads(self.threads), self.limits(deadline));
+        let cuts = save(outcomes, folder, root, &checker, self.only_failing)?;
         for (outcome, cut) in outcomes.iter_mut().zip(cuts) {
             // Without an effort, the time limit is the hunt's normal end.
             if let Some(cut) = cut

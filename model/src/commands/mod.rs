@@ -1,4 +1,4 @@
-//! The command line of `fencepost-model`. Each file here has one command's arguments and its `run`.
+//! The command line of `fencepost-model`. Each file here but `questions` has one command's arguments and its `run`.
 
 mod audit;
 mod check;
@@ -8,6 +8,7 @@ mod findings;
 mod gallery;
 mod hunt;
 mod listings;
+mod questions;
 mod show;
 mod simulate;
 

@@ -118,6 +118,11 @@ fn identifiers(entry: &Counterexample, registry: &Registry) -> String {
     Vec::from_iter(unique).join(" ")
 }
 
+/// The settings that a bug depends on, or that people expect it to.
+fn settings(bug: &Bug) -> impl Iterator<Item = &'static str> {
+    bug.ruled_out_by.iter().chain(&bug.rarer_with).chain(&bug.despite).copied().chain(bug.return_conditions())
+}
+
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
 fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<String> {
     if let Some(bug) = entry.kafka_bug {
@@ -156,15 +161,19 @@ pub(super) fn bugs<'a>(
     complete: bool,
     registry: &Registry,
 ) -> Vec<IndexRow<'a>> {
-    let releases = releases();
+    // Only a complete index has the filter.
+    let releases = if complete { releases() } else { Vec::new() };
     let assessed = releases_by_bug(&releases);
     let mut by_bug = IndexMap::<&str, Vec<_>>::new();
-    for entry in entries {
+    for entry in entries.iter().filter(|entry| entry.standing.is_none()) {
         by_bug.entry(&entry.bug).or_default().push(entry);
     }
     let mut all = Vec::new();
     for finding in findings {
-        let words = [finding.cause, finding.conditions, finding.actual].into_iter().chain(finding.other_names());
+        let words = [finding.cause, finding.conditions, finding.actual]
+            .into_iter()
+            .chain(finding.other_names())
+            .chain(settings(finding));
         all.push(IndexRow {
             impact: Some(finding.impact),
             symptoms: &finding.symptoms,
@@ -181,9 +190,10 @@ pub(super) fn bugs<'a>(
     all.extend(by_bug.into_values().map(|counterexamples| {
         let first = counterexamples[0];
         let bug = first.named.as_ref().map(|named| named.known);
-        let words = bug
-            .filter(|_| complete)
-            .map(|bug| [bug.impact, bug.mistake.unwrap_or_default(), &identifiers(first, registry)].join(" "));
+        let words = bug.filter(|_| complete).map(|bug| {
+            let texts = [bug.impact, bug.mistake.unwrap_or_default()].into_iter().chain(settings(bug));
+            format!("{} {}", texts.collect::<Vec<_>>().join(" "), identifiers(first, registry))
+        });
         let listed_in = bug.and_then(|bug| assessed.get(bug.name)).cloned();
         IndexRow {
             impact: first.finding.map(|finding| finding.impact),
@@ -198,7 +208,7 @@ pub(super) fn bugs<'a>(
     let has_no_model = |bug: &&'static _| complete && !findings.is_empty() && NamedBug::of(bug).is_none();
     all.extend(Bug::past().filter(has_no_model).map(|bug| IndexRow {
         impact: Some(bug.impact.trim_end_matches('.')),
-        words: bug.names.join(" "),
+        words: bug.names.iter().copied().chain(settings(bug)).collect::<Vec<_>>().join(" "),
         link: format!("index.html#search={}", normalized(bug.name)),
         releases: assessed.get(bug.name).cloned().unwrap_or_default(),
         ..IndexRow::new(Group::History, bug.name, bug.title, bug.protocol)

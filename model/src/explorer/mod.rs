@@ -5,8 +5,11 @@
 //!                    \-> proxy --> backend    a child process that runs Stateright's explorer for one configuration
 //!                              \-> search     a child process that runs `check`'s search for "Run to completion"
 //! ```
+//!
+//! A user's questions and reports take one way: a report, its `results`, and then a page for each entry (`report`).
 
 pub(crate) mod address;
+pub(crate) mod annotations;
 pub(crate) mod backend;
 pub(crate) mod catalogue;
 mod http;
@@ -16,5 +19,7 @@ pub(crate) mod own;
 pub(crate) mod pages;
 pub(crate) mod proxy;
 pub(crate) mod report;
+pub(crate) mod results;
+pub(crate) mod review;
 pub(crate) mod search;
 pub(crate) mod server;

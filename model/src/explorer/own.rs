@@ -1,18 +1,20 @@
-//! The pages of a user's own questions. Two questions never share a page or a row of the index, even if their runs are equal.
+//! The pages of a user's own questions and reports.
+//!
+//! A page's address depends only on its steps and on the file or the design that it belongs to. So other questions never
+//! move it, and two questions never share it, even if their runs are equal.
 
-use std::path::Path;
 use std::sync::Arc;
 
 use fencepost_engine::path::Indices;
-use fencepost_fixtures::program::printable;
 use fencepost_registry::ModelInstance;
 use fencepost_registry::names::trace_id_prefix;
 use serde::Serialize;
 
 use super::catalogue::Counterexample;
-use super::report::Headline;
+use super::results::{Headline, Standing, Subject};
+use super::review::ReviewPage;
 
-/// Steps that violate nothing.
+/// Steps in which no state violates a property.
 #[derive(Serialize)]
 pub(crate) struct PlainRun {
     /// The name in URLs and file names.
@@ -24,10 +26,10 @@ pub(crate) struct PlainRun {
     pub(super) path: Indices,
     /// The steps of a story, each with the number of the model's steps before it.
     headings: Vec<(usize, String)>,
-    /// Sentences on the result.
+    /// Sentences on the steps.
     results: Vec<String>,
-    /// The question file or the report that it comes from.
-    file: Option<String>,
+    /// The result of the question or the hunt that it belongs to.
+    pub(super) standing: Option<Standing>,
 }
 
 impl PlainRun {
@@ -38,51 +40,65 @@ impl PlainRun {
         headings: Vec<(usize, String)>,
         results: Vec<String>,
     ) -> Self {
-        let name = trace_id_prefix(&format!("{}:{path}", instance.name()));
-        let slug = name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-");
+        let slug = slug_stem(instance.name(), &path.to_string());
         let title = title.unwrap_or_else(|| format!("A scenario in {}", instance.name()));
-        Self { slug, title, instance: Arc::clone(instance), path, headings, results, file: None }
+        Self { slug, title, instance: Arc::clone(instance), path, headings, results, standing: None }
     }
+}
+
+/// A slug that starts with the configuration's name, and ends with a hash of its bounds and of `rest`.
+pub(super) fn slug_stem(configuration: &str, rest: &str) -> String {
+    trace_id_prefix(&format!("{configuration}:{rest}")).replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-")
 }
 
 #[derive(Default)]
 pub(crate) struct OwnPages {
     pub(crate) counterexamples: Vec<Counterexample>,
     pub(crate) plain: Vec<PlainRun>,
-    /// The results of the reports that were read.
+    pub(crate) reviews: Vec<ReviewPage>,
+    /// How each check or hunt has ended.
     pub(crate) headlines: Vec<Headline>,
-    /// The number of their violations for which no time was left.
+    /// Their questions and designs.
+    pub(crate) subjects: Vec<Subject>,
+    /// The number of their entries for which no time was left.
     pub(crate) left_out: usize,
+    /// True if a limit has ended a search that no headline is about.
+    pub(crate) is_cut: bool,
 }
 
 impl OwnPages {
-    /// Adds the violations of one question. Those with the same title share a row.
-    pub(crate) fn add(&mut self, file: Option<&Path>, title: Option<&str>, pages: Vec<Counterexample>) {
-        let question = self.counterexamples.len();
-        for page in pages {
-            let mut page = page.titled(title);
-            page.bug = format!("{question} {}", title.unwrap_or(&page.bug));
-            (page.slug, page.file) = (self.free(&page.slug), file.map(shown));
-            self.counterexamples.push(page);
-        }
+    pub(super) fn add_counterexample_of(&mut self, subject: &Subject, mut page: Counterexample) -> String {
+        let slug = self.slug_in(subject, &page.slug);
+        page.slug.clone_from(&slug);
+        page.standing = Some(subject.standing());
+        self.counterexamples.push(page);
+        slug
     }
 
-    pub(crate) fn add_plain(&mut self, file: Option<&Path>, run: PlainRun) {
-        self.plain.push(PlainRun { slug: self.free(&run.slug), file: file.map(shown), ..run });
+    pub(super) fn add_run_of(&mut self, subject: &Subject, run: PlainRun) -> String {
+        let slug = self.slug_in(subject, &run.slug);
+        self.plain.push(PlainRun { slug: slug.clone(), standing: Some(subject.standing()), ..run });
+        slug
+    }
+
+    pub(super) fn add_review_of(&mut self, subject: &Subject, page: ReviewPage) -> String {
+        let slug = self.slug_in(subject, &page.slug);
+        self.reviews.push(ReviewPage { slug: slug.clone(), ..page });
+        slug
     }
 
     pub(crate) fn slugs(&self) -> impl Iterator<Item = &str> {
         let counterexamples = self.counterexamples.iter().map(|page| page.slug.as_str());
-        counterexamples.chain(self.plain.iter().map(|run| run.slug.as_str()))
+        let plain = self.plain.iter().map(|run| run.slug.as_str());
+        counterexamples.chain(plain).chain(self.reviews.iter().map(|page| page.slug.as_str()))
     }
 
-    /// The slug, with a number if a page has it already. Some file systems ignore letter case.
-    fn free(&self, slug: &str) -> String {
-        let mut names = [slug.to_owned()].into_iter().chain((2..usize::MAX).map(|number| format!("{slug}-{number}")));
-        names.find(|name| self.slugs().all(|taken| !taken.eq_ignore_ascii_case(name))).expect("one number is free")
+    /// The slug gets a number only if the same subject was given twice.
+    fn slug_in(&self, subject: &Subject, stem: &str) -> String {
+        // The hash ignores letter case, which two file names may differ in.
+        let identity = format!("{:?} {}", subject.identity.as_bytes(), subject.design);
+        let slug = slug_stem(stem, &identity);
+        let mut names = [slug.clone()].into_iter().chain((2..usize::MAX).map(|number| format!("{slug}-{number}")));
+        names.find(|name| self.slugs().all(|taken| taken != name)).expect("one number is free")
     }
-}
-
-fn shown(file: &Path) -> String {
-    printable(&file.display().to_string())
 }

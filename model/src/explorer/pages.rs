@@ -15,8 +15,8 @@ use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 
 use super::catalogue::{Counterexample, Group, Sides};
-use super::own::PlainRun;
-use super::report::Headline;
+use super::own::{OwnPages, PlainRun};
+use super::review::ReviewPage;
 use super::{address, index, manual};
 use crate::bugs::Setup;
 use crate::cause::{Diagnoser, Diagnosis, Fix, Length, ViolatingPath};
@@ -69,6 +69,11 @@ impl<'a> Pages<'a> {
             ("index.html", include_str!("web/index.html")),
             ("counterexample.html", include_str!("web/counterexample.html")),
             ("scenario.html", include_str!("web/scenario.html")),
+            ("review.html", include_str!("web/review.html")),
+            ("results.html", include_str!("web/results.html")),
+            ("standing.html", include_str!("web/standing.html")),
+            ("runs.html", include_str!("web/runs.html")),
+            ("whole.html", include_str!("web/whole.html")),
             ("missing.html", include_str!("web/missing.html")),
             ("steps.html", include_str!("web/steps.html")),
             ("states.html", include_str!("web/states.html")),
@@ -88,8 +93,8 @@ impl<'a> Pages<'a> {
     /// `question` is the title of the explorer at a server's root.
     pub(crate) fn index(
         &self,
-        (entries, plain): (&[Counterexample], &[PlainRun]),
-        headlines: &[Headline],
+        entries: &[Counterexample],
+        own: &OwnPages,
         findings: &[&'static Bug],
         complete: bool,
         question: Option<String>,
@@ -101,10 +106,23 @@ impl<'a> Pages<'a> {
             index::list_once(&mut overview, &mut bugs);
         }
         let is_about_kafka = entries.iter().any(|entry| entry.instance.model() != OWN_MODEL);
-        let (entries, plain, overview, bugs) = (Serde(entries), Serde(plain), Serde(overview), Serde(bugs));
-        let headlines = Serde(headlines);
-        let context =
-            context! { headlines, entries, plain, releases, overview, bugs, complete, is_about_kafka, question };
+        let heading = match &own.subjects[..] {
+            [only] if only.baseline.is_some() => format!("Review of {}", only.design),
+            _ if own.headlines.is_empty() => "Counterexamples".to_owned(),
+            _ => "Results".to_owned(),
+        };
+        // A reader must not have to look for a failure.
+        let mut subjects: Vec<_> = own.subjects.iter().collect();
+        subjects.sort_by_key(|subject| subject.word == "PASS");
+        let context = context! {
+            headlines => Serde(&own.headlines),
+            subjects => Serde(subjects),
+            entries => Serde(entries),
+            plain => Serde(own.plain.iter().filter(|run| run.standing.is_none()).collect::<Vec<_>>()),
+            overview => Serde(overview),
+            bugs => Serde(bugs),
+            heading, releases, complete, is_about_kafka, question,
+        };
         self.render("index.html", context)
     }
 
@@ -136,7 +154,12 @@ impl<'a> Pages<'a> {
     pub(crate) fn plain(&self, run: &PlainRun) -> Option<String> {
         let sheet = Serde(run.instance.timeline(&run.path)?.sheet("", None, &|_| false));
         let command = format!("{}{}", scenario::command(run.instance.as_ref()), run.path);
-        Some(self.render("scenario.html", context! { entry => Serde(run), sheet, command }))
+        let explorer = format!("{}#/steps/{}", address::of_configuration(run.instance.name()), run.path);
+        Some(self.render("scenario.html", context! { entry => Serde(run), sheet, command, explorer }))
+    }
+
+    pub(crate) fn review(&self, page: &ReviewPage) -> String {
+        self.render("review.html", page.context())
     }
 
     pub(crate) fn counterexample(&self, entry: &Counterexample) -> Result<String, RenderError> {
@@ -149,17 +172,8 @@ impl<'a> Pages<'a> {
         let violating = ViolatingPath { instance: instance.as_ref(), path: &path, property, timeline: &timeline };
         let stored = || Diagnoser::quick(self.1).diagnose_path(instance.as_ref(), &path, property);
         let cause = if entry.group == Group::Own { entry.cause.clone() } else { stored() };
-        let mut mistake = mistake_in(self.1, violating, cause.as_ref());
-        let (mut heading, mut sides) = (mistake.heading(), Sides { own: "without the fix", other: "with the fix" });
-        if let Some((other, words)) = &entry.compared {
-            let (script, lead) = (instance.script(&path), words.other.replacen('w', "W", 1));
-            let (repeated, outcome) = (other.repeated(&script), Some((Arc::clone(other), other.flags_after(&script))));
-            mistake.step = timeline.fork(&repeated, property).ok_or_else(unfit)?;
-            (mistake.why, mistake.instead) =
-                (timeline.contrast(&repeated, &lead, mistake.step).unwrap_or_default(), None);
-            mistake.fix = Some(Fix { design: words.other.to_owned(), timeline: repeated, outcome });
-            (heading, sides) = (format!("The two designs part at step {}.", mistake.step), *words);
-        }
+        let mistake = mistake_in(self.1, violating, cause.as_ref());
+        let (heading, sides) = (mistake.heading(), Sides { own: "without the fix", other: "with the fix" });
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,

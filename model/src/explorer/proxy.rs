@@ -29,6 +29,8 @@ pub(crate) struct View {
     pub(crate) property: Option<String>,
     /// The title of the user's question, or of the bug that the path shows.
     pub(crate) title: Option<String>,
+    /// The slug of the page with the same steps.
+    pub(crate) page: Option<String>,
 }
 
 /// Changes to Stateright's files: a route, a text and its replacement.
@@ -76,11 +78,19 @@ impl View {
     /// Corrects Stateright's list of the states that follow a path. The initial state follows the empty one.
     pub(super) fn states(&self, parent: &Indices, mut states: Vec<Value>) -> Value {
         let choices = scenario::next_actions(self.instance.as_ref(), parent).unwrap_or_default();
-        for (index, state) in states.iter_mut().enumerate() {
-            if let Some((_, words)) = choices.get(index) {
+        let paths: Vec<_> = (0..states.len()).map(|index| Indices([&parent.0[..], &[index]].concat())).collect();
+        // The harm of some violations, such as a late commit that arrives, makes the property true again.
+        let timelines: Vec<_> =
+            paths.iter().map(|path| self.instance.timeline(path).map(Timeline::with_lasting_violations)).collect();
+        let arrivals: Vec<_> = timelines.iter().map(|timeline| arrival(timeline.as_ref()?)).collect();
+        for (index, (state, timeline)) in states.iter_mut().zip(timelines).enumerate() {
+            // A delivery reads as in the pictures, unless that leaves out what tells two messages apart.
+            let is_clear = arrivals.iter().filter(|other| **other == arrivals[index]).count() == 1;
+            let words = arrivals[index].as_ref().filter(|_| is_clear).or(choices.get(index).map(|(_, words)| words));
+            if let Some(words) = words {
                 state["action"] = words.as_str().into();
             }
-            self.state(&Indices([&parent.0[..], &[index]].concat()), state);
+            self.state(&paths[index], timeline, state);
         }
         states.into()
     }
@@ -119,9 +129,7 @@ impl View {
 
     /// Corrects the property results of one state. Stateright's page shows a violation in a state only if the
     /// property's counterexample path equals that state's path.
-    fn state(&self, path: &Indices, state: &mut Value) {
-        // The harm of some violations, such as a late commit that arrives, makes the property true again.
-        let timeline = self.instance.timeline(path).map(Timeline::with_lasting_violations);
+    fn state(&self, path: &Indices, timeline: Option<Timeline>, state: &mut Value) {
         let violations = timeline.iter().flat_map(|timeline| &timeline.frames[timeline.steps()].violations);
         let mut violated = self.instance.violated(path).unwrap_or_default();
         violated.extend(
@@ -144,6 +152,12 @@ impl View {
             state["svg"] = timeline.svg(self.property.as_deref()).into();
         }
     }
+}
+
+/// The last step in words, if a message arrives or is lost in it.
+fn arrival(timeline: &Timeline) -> Option<String> {
+    let last = timeline.frames.last()?;
+    last.message.map(|_| last.action.clone())
 }
 
 /// A property without a counterexample, as Stateright's page expects it.

@@ -1,21 +1,25 @@
-//! The pages of a JSON report of `hunt` or `check`: its result, and then each harm that it has, adds or fixes.
+//! Gives the entries of a report their pages. A check that `gallery` or `explore` runs itself takes the same way.
 
 use std::error::Error;
 use std::path::Path;
+use std::sync::Arc;
 
 use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
 use fencepost_fixtures::program::{printable, read_text};
-use fencepost_registry::Registry;
-use serde::Serialize;
+use fencepost_registry::{ModelInstance, Registry};
 
-use super::catalogue::{Counterexample, Sides};
-use super::own::{OwnPages, PlainRun};
-use crate::cause::Diagnoser;
-use crate::check::verdict;
-use crate::compare::Effect;
-use crate::hunt::json::{HuntReport, HuntVerdict, ReportedCost};
-use crate::report::{Body, Found, Report};
+use super::catalogue::Counterexample;
+use super::own::{OwnPages, PlainRun, slug_stem};
+use super::results::{Entry, Headline, Review, Steps, Subject, subjects};
+use super::review::{DesignRun, ReviewPage};
+use crate::cause::{Cause, Diagnoser, Diagnosis};
+use crate::check::outcome::{CheckResult, Run};
+use crate::render::saved::Chosen;
+use crate::render::scenario;
+use crate::report::Report;
+
+type Failure = Box<dyn Error>;
 
 const MAX_MIB: u64 = 64;
 
@@ -31,175 +35,189 @@ pub(crate) fn is_report(argument: &str) -> bool {
     text.trim_start().starts_with('{') && ["\"verdicts\"", "\"generator\""].iter().any(|key| text.contains(key))
 }
 
-/// How a report's run ended, for the top of the index.
-#[derive(Clone, Serialize)]
-pub(crate) struct Headline {
-    file: String,
-    /// PASS, FAIL or ERROR.
-    word: &'static str,
-    text: String,
-    #[serde(skip)]
-    pub(crate) exit_code: u8,
-}
-
-/// What a page needs to know about a violation.
-struct Violation<'a> {
-    configuration: &'a str,
-    property: &'a str,
-    path: &'a str,
-    /// Its comparison and its endless work, if a hunt has found it.
-    hunted: Option<&'a HuntVerdict>,
-}
-
-impl<'a> Violation<'a> {
-    fn of_hunt(one: &'a HuntVerdict) -> Self {
-        Self { configuration: &one.configuration, property: &one.property, path: &one.path, hunted: Some(one) }
-    }
-
-    fn of_check(one: &'a verdict::Verdict) -> Option<Self> {
-        let path = one.path.as_ref()?;
-        Some(Self { configuration: &one.configuration, property: &one.property, path, hunted: None })
-    }
-
-    fn found(found: &'a Found) -> Self {
-        match found {
-            Found::ByHunt(one) => Self::of_hunt(one),
-            Found::ByCheck(one) => {
-                Self { configuration: &one.configuration, property: &one.property, path: &one.path, hunted: None }
-            }
-        }
-    }
-
-    fn change(&self) -> Option<Effect> {
-        self.hunted?.change
-    }
-}
-
-/// Adds the pages of one report.
+/// Adds the results and the pages of reports.
 pub(crate) struct Reader<'a> {
     pub(crate) pages: &'a mut OwnPages,
-    pub(crate) file: &'a Path,
-    /// After these, the remaining violations get no page.
+    /// After these, the remaining entries of a file get no page.
     pub(crate) limits: &'a Limits,
     pub(crate) registry: &'a Registry,
 }
 
+/// Steps that fit their model.
+struct Opened {
+    instance: Arc<dyn ModelInstance>,
+    path: Indices,
+    headings: Vec<(usize, String)>,
+}
+
 impl Reader<'_> {
-    pub(crate) fn read(&mut self) -> Result<(), Box<dyn Error>> {
-        match serde_json::from_str(&read_text(self.file, MAX_MIB)?) {
-            Ok(report) => self.add(&report),
-            Err(error) if error.is_eof() => Err(format!("the report looks truncated: {error}").into()),
-            Err(error) => Err(error.into()),
-        }
+    pub(crate) fn read(&mut self, file: &Path) -> Result<(), Failure> {
+        let report = match serde_json::from_str(&read_text(file, MAX_MIB)?) {
+            Ok(report) => report,
+            Err(error) if error.is_eof() => return Err(format!("the report looks truncated: {error}").into()),
+            Err(error) => return Err(error.into()),
+        };
+        self.pages.headlines.push(Headline::of(&report, Some(printable(&file.display().to_string()))));
+        subjects(&report).into_iter().try_for_each(|subject| self.add(subject, None))
     }
 
-    fn add(&mut self, report: &Report) -> Result<(), Box<dyn Error>> {
-        if let Some(text) = headline(report) {
-            let word = ["PASS", "FAIL"].get(usize::from(report.exit_code)).unwrap_or(&"ERROR");
-            let file = printable(&self.file.display().to_string());
-            self.pages.headlines.push(Headline { file, word, text: printable(&text), exit_code: report.exit_code });
+    /// Adds a check of the user's questions.
+    pub(crate) fn add_check(&mut self, outcome: &CheckResult) -> Result<(), Failure> {
+        let report = Report::of_check(outcome);
+        self.pages.headlines.push(Headline::of(&report, None));
+        subjects(&report).into_iter().zip(outcome.runs()).try_for_each(|(subject, run)| self.add(subject, Some(run)))
+    }
+
+    /// Adds the violations of configurations for which nobody has said what to expect.
+    pub(crate) fn add_unjudged(&mut self, outcome: &CheckResult) -> Result<(), Failure> {
+        for (mut subject, run) in subjects(&Report::of_check(outcome)).into_iter().zip(outcome.runs()) {
+            subject.unjudged();
+            self.add(subject, Some(run))?;
         }
-        let mut violations: Vec<_> = match &report.body {
-            Body::Hunts(all) => return all.hunts.iter().try_for_each(|hunt| self.add(hunt)),
-            Body::Check(check) => check.verdicts.iter().filter_map(Violation::of_check).collect(),
-            Body::Unfinished(unfinished) => unfinished.verdicts.iter().map(Violation::found).collect(),
-            Body::Hunt(hunt) => {
-                // The reports of 0.2.0 have only one cost.
-                let costs = if hunt.costs.is_empty() { hunt.cost.as_slice() } else { &hunt.costs };
-                costs.iter().try_for_each(|cost| self.add_cost(cost))?;
-                hunt.verdicts.iter().chain(&hunt.fixed).map(Violation::of_hunt).collect()
-            }
-        };
-        violations.retain(|one| one.change() != Some(Effect::Unchanged));
-        violations.sort_by_key(|one| one.change() != Some(Effect::Added));
-        for violation in &violations {
-            if self.limits.stopped().is_some() {
+        Ok(())
+    }
+
+    /// `run` has the subject's causes if this process has checked it.
+    fn add(&mut self, mut subject: Subject, run: Option<&Run>) -> Result<(), Failure> {
+        for index in 0..subject.entries.len() {
+            let entry = &subject.entries[index];
+            let Some(steps) = &entry.steps else { continue };
+            if run.is_none() && self.limits.stopped().is_some() {
                 self.pages.left_out += 1;
-            } else {
-                self.add_violation(violation)?;
+                continue;
             }
-        }
-        Ok(())
-    }
-
-    fn add_cost(&mut self, cost: &ReportedCost) -> Result<(), Box<dyn Error>> {
-        let instance = self.registry.resolve(&cost.configuration)?;
-        // The reports of 0.2.0 have only the events.
-        let path = if cost.path.is_empty() { Indices(vec![0]) } else { cost.path.parse()? };
-        instance.violated(&path)?;
-        let events = vec![format!("The events: {}.", cost.events.join("; "))];
-        self.pages
-            .add_plain(Some(self.file), PlainRun::new(&instance, path, Some(cost.harm.clone()), Vec::new(), events));
-        Ok(())
-    }
-
-    /// A fixed or an added violation is compared with the other design.
-    fn add_violation(&mut self, violation: &Violation<'_>) -> Result<(), Box<dyn Error>> {
-        let instance = self.registry.resolve(violation.configuration)?;
-        let path = violation.path.parse()?;
-        instance.violated(&path)?;
-        let (lead, sides) = match violation.change() {
-            Some(Effect::Fixed) => ("Fixed: ", Some(Sides { own: "without the change", other: "with the change" })),
-            Some(Effect::Added) => ("Added: ", Some(Sides { own: "with the change", other: "without the change" })),
-            Some(_) => ("Undecided: ", None),
-            None => ("", None),
-        };
-        if violation.hunted.is_some_and(|one| one.stall.is_some()) {
-            let result = vec!["After these steps, a fair run never finishes its work.".to_owned()];
-            let run = PlainRun::new(&instance, path, Some(format!("{lead}Endless work")), Vec::new(), result);
-            self.pages.add_plain(Some(self.file), run);
-            return Ok(());
-        }
-        let id = instance.properties()[instance.find_property(violation.property)?].id;
-        if instance.timeline(&path).is_none_or(|timeline| timeline.verdict(id).is_none()) {
-            return Err(
-                format!("its path no longer violates {id} in {}; write the report again", instance.name()).into()
-            );
-        }
-        let cause = Diagnoser::quick(self.registry).diagnose_path(instance.as_ref(), &path, id);
-        let mut page = Counterexample::of_steps(&instance, &path, id, None, cause);
-        if let Some(other) = violation.hunted.and_then(|one| one.other_configuration.as_ref())
-            && let Some(sides) = sides
-        {
-            let other = self.registry.resolve(other)?;
-            if other.model() != instance.model() {
-                return Err(format!("{} has another model than {}", other.name(), instance.name()).into());
-            }
-            page.compared = Some((other, sides));
-        }
-        let title = format!("{lead}{}", page.title);
-        self.pages.add(Some(self.file), Some(&title), vec![page]);
-        Ok(())
-    }
-}
-
-/// `None` for several hunts, because each has its own.
-fn headline(report: &Report) -> Option<String> {
-    if let Some(error) = &report.error {
-        return Some(error.clone());
-    }
-    match &report.body {
-        Body::Hunt(hunt) => Some(hunt_in_words(hunt)),
-        Body::Hunts(_) | Body::Unfinished(_) => None,
-        Body::Check(_) => {
-            let sentence = match report.exit_code {
-                0 => "All results of the check are as expected.",
-                1 => "Some results of the check are not as expected.",
-                2 => "The check did not test all that it was given.",
-                3 => "The matrix is stale.",
-                _ => "The check was cut short, so it may have missed violations.",
+            let slug = match &entry.review {
+                Some(review) => {
+                    let page = self.review_page(&subject, entry, review, steps)?;
+                    self.pages.add_review_of(&subject, page)
+                }
+                None => self.add_entry(&subject, entry, self.open(steps, entry.property.as_deref())?, run)?,
             };
-            Some(sentence.to_owned())
+            subject.entries[index].page = Some(slug);
         }
+        if let Some(steps) = subject.run.as_ref().filter(|_| subject.entries.iter().all(|one| one.steps.is_none())) {
+            let Opened { instance, path, headings } = self.open(steps, None)?;
+            let results = if headings.is_empty() { Vec::new() } else { scenario::results(instance.as_ref(), &path) };
+            let page = PlainRun::new(&instance, path, Some(subject.title.clone()), headings, results);
+            subject.page = Some(self.pages.add_run_of(&subject, page));
+        }
+        self.pages.subjects.push(subject);
+        Ok(())
     }
-}
 
-fn hunt_in_words(hunt: &HuntReport) -> String {
-    let mut sentences = vec![format!("The hunt of {}.", hunt.design), hunt.summary.clone()];
-    if hunt.cut {
-        let reason = hunt.cut_by.as_ref().map_or_default(|reason| format!(": {reason}"));
-        sentences.push(format!("It was cut short{reason}."));
+    /// Fails unless the steps still exist, and still violate `property`.
+    fn open(&self, steps: &Steps, property: Option<&str>) -> Result<Opened, Failure> {
+        let instance = self.registry.resolve(&steps.configuration)?;
+        let path = steps.path.parse()?;
+        instance.violated(&path)?;
+        if let Some(property) = property {
+            let (id, name) = (instance.properties()[instance.find_property(property)?].id, instance.name());
+            if instance.timeline(&path).is_none_or(|timeline| timeline.verdict(id).is_none()) {
+                return Err(format!("its path no longer violates {id} in {name}; write the report again").into());
+            }
+        }
+        Ok(Opened { instance, path, headings: steps.headings.clone() })
     }
-    sentences.extend(hunt.untested.clone());
-    sentences.join(" ")
+
+    /// Adds an entry that has no baseline, and returns the slug of its page.
+    fn add_entry(
+        &mut self,
+        subject: &Subject,
+        entry: &Entry,
+        steps: Opened,
+        run: Option<&Run>,
+    ) -> Result<String, Failure> {
+        let Some(property) = &entry.property else {
+            let Opened { instance, path, headings } = steps;
+            let page = PlainRun::new(&instance, path, Some(entry.title.clone()), headings, vec![entry.text.clone()]);
+            return Ok(self.pages.add_run_of(subject, page));
+        };
+        let property = steps.instance.find_property(property)?;
+        let page = self.counterexample(subject, entry, property, steps, run);
+        Ok(self.pages.add_counterexample_of(subject, page))
+    }
+
+    fn review_page(
+        &self,
+        subject: &Subject,
+        entry: &Entry,
+        review: &Review,
+        steps: &Steps,
+    ) -> Result<ReviewPage, Failure> {
+        let (own, other) = match &review.runs {
+            Some(runs) => {
+                let own = DesignRun::stored(&runs.own)?.ok_or("an entry's `runs` lack its own")?;
+                (DesignRun { command: entry.command.clone(), ..own }, DesignRun::stored(&runs.other)?)
+            }
+            None => self.repeated(self.open(steps, entry.property.as_deref())?, review.other.as_deref())?,
+        };
+        let property = entry.property.as_deref().unwrap_or(&entry.title);
+        Ok(ReviewPage {
+            slug: slug_stem(&steps.configuration, &format!("{} {property} {}", steps.path, review.is_of_baseline)),
+            title: entry.title.clone(),
+            text: entry.text.clone(),
+            standing: subject.standing(),
+            property: entry.property.clone(),
+            is_of_baseline: review.is_of_baseline,
+            own,
+            other,
+            headings: steps.headings.clone(),
+        })
+    }
+
+    /// The steps in their own design, and in the configuration `other`.
+    fn repeated(&self, steps: Opened, other: Option<&str>) -> Result<(DesignRun, Option<DesignRun>), Failure> {
+        let Opened { instance, path, .. } = steps;
+        let timeline = instance.timeline(&path).ok_or("the steps of an entry do not fit their model")?;
+        let own = DesignRun::of(instance.as_ref(), &path, timeline);
+        let Some(other) = other else { return Ok((own, None)) };
+        let other = self.registry.resolve(other)?;
+        if other.model() != instance.model() {
+            return Err(format!("{} has another model than {}", other.name(), instance.name()).into());
+        }
+        let script = instance.script(&path);
+        Ok((own, Some(DesignRun::of(other.as_ref(), &other.replayed(&script), other.repeated(&script)))))
+    }
+
+    fn counterexample(
+        &self,
+        subject: &Subject,
+        entry: &Entry,
+        property: usize,
+        steps: Opened,
+        run: Option<&Run>,
+    ) -> Counterexample {
+        let Opened { instance, path, headings } = steps;
+        let id = instance.properties()[property].id;
+        let cause = match run {
+            Some(run) => run.causes.get(id).cloned(),
+            None => self.reported_cause(entry, instance.as_ref(), &path, id),
+        };
+        // A hunt's entry has a title of its own.
+        let title = if subject.run.is_some() { subject.own_title() } else { Some(entry.title.as_str()) };
+        let mut page = if entry.is_shortest {
+            Counterexample::own(&instance, property, path, cause).titled(title)
+        } else {
+            let known: Option<&Cause> = cause.as_ref().and_then(Diagnosis::known);
+            let chosen = Chosen { instance: instance.as_ref(), path: &path, property: Some(id), title };
+            let trace = chosen.saved(known, self.registry);
+            Counterexample::of_steps(&instance, &path, id, title, cause).chosen(trace, headings, Vec::new())
+        };
+        if page.explanation.is_none() && !entry.text.is_empty() {
+            page.explanation = Some(entry.text.clone());
+        }
+        page
+    }
+
+    /// A page needs the cause's fix, which a report does not have. Only the cause that the report names is taken.
+    fn reported_cause(
+        &self,
+        entry: &Entry,
+        instance: &dyn ModelInstance,
+        path: &Indices,
+        id: &str,
+    ) -> Option<Diagnosis> {
+        let found = Diagnoser::quick(self.registry).diagnose_path(instance, path, id)?;
+        entry.cause.as_ref().is_none_or(|name| *name == found.name()).then_some(found)
+    }
 }

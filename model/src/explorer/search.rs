@@ -1,28 +1,30 @@
-//! "Run to completion": the search of `check`, in a child process.
+//! "Run to completion": the search and the result of `check`, in a child process.
 //!
 //! The child has its own limits and its own memory, so that one search ends neither another nor the server. It prints one
 //! [`Event`] per line, and exits when its standard input closes.
 
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, BufReader, Write};
-use std::path::PathBuf;
 use std::process::ChildStdin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use fencepost_engine::limits::{Limits, Progress, StopReason};
 use fencepost_engine::path::Indices;
-use fencepost_registry::{ModelInstance, Registry};
+use fencepost_registry::Registry;
 use indicatif::HumanCount;
 use serde::{Deserialize, Serialize};
 
 use super::backend::{exit_with_input, spawn};
-use crate::check::Options;
-use crate::check::effects::idle_rules;
+use crate::check::plan::Plan;
 use crate::check::progress::Watcher;
-use crate::check::schedule::{Item, execute};
-use crate::check::scope::{Standing, Unviolated};
+use crate::check::schedule::Item;
+use crate::check::scope::Standing;
+use crate::check::verdict::Answer;
+use crate::check::{CheckError, Checker, Options};
 use crate::matrix::Matrix;
+use crate::render::check::summary::Summary;
+use crate::search_choice::Engine;
 
 /// The flag that sets each limit, with its value.
 pub(crate) type LimitFlags = Vec<(StopReason, String)>;
@@ -75,36 +77,39 @@ impl Watcher for Sender {
     fn end(&self) {}
 }
 
-/// The child's side.
-pub(crate) fn run(instance: Arc<dyn ModelInstance>, limits: Limits, threads: usize, registry: &Registry) {
+/// The child's side. `plan` has one job.
+pub(crate) fn run(plan: Plan, options: &Options, registry: &Registry) -> Result<(), CheckError> {
     exit_with_input();
-    let weight = Matrix::embedded(instance.model()).row(instance.name()).map_or(u64::MAX, |row| row.unique);
-    let items = [Item { protocol: instance.model(), instance, row: None, weight }];
-    let matrix = PathBuf::new();
-    let options = Options { all: false, threads, bless: false, matrix, limits, spread: None };
-    let (instance, results) = (items[0].instance.as_ref(), execute(&items, &options, false, &Sender).remove(0));
-    let counted = results.counted.as_ref().expect("every configuration is counted");
-    send(&Event::Progress(counted.progress));
-    for (property, found) in &results.shortest {
-        if let Some(path) = &found.path {
-            send_violation(*property, path, found.cut.is_none() && instance.walks().is_none());
-        }
-    }
-    if let Some(cut) = results.cut() {
-        return send(&Event::End(End::Cut(cut)));
-    }
-    let idle = match idle_rules(instance.question(), registry, &options.limits) {
-        Ok(sentences) => sentences,
-        Err(cut) => return send(&Event::End(End::Cut(cut))),
+    let checker = Checker {
+        registry,
+        options,
+        engine: Engine::Auto,
+        matrix_of: &|entry| Ok(Matrix::embedded(entry.model())),
+        watcher: &|_| Box::new(Sender),
+        explains: false,
+        start: Instant::now(),
     };
-    let rest = Unviolated::of(instance, counted).expect("the search was not cut short");
-    let scope =
-        if rest.sampled { "Random walks took only a sample of the states." } else { "Every state was checked." };
-    let untested = (!idle.is_empty()).then(|| "Not tested under your rule".to_owned());
-    let sentences = [idle, vec![scope.to_owned()], rest.warnings(&|_| true)].concat().join(" ");
+    let outcome = checker.run(plan)?;
+    let run = &outcome.runs()[0];
+    send(&Event::Progress(run.counted().progress));
+    for (property, id, path) in run.paths() {
+        send_violation(property, path, !run.is_sampled(id) && run.instance.walks().is_none());
+    }
+    let cut =
+        run.judged.verdicts.iter().find_map(|one| if let Answer::Cut(cut) = one.found { Some(cut) } else { None });
+    if let Some(cut) = cut {
+        send(&Event::End(End::Cut(cut)));
+        return Ok(());
+    }
+    let rest = run.unviolated.as_ref().expect("the search was not cut short");
+    let question = Summary::new(&outcome, false).questions().remove(0);
+    let mut sentences = [question.conclusion, question.caveats].concat();
+    sentences.extend((!question.not_covered.is_empty()).then(|| format!("Not covered: {}.", question.not_covered)));
+    let untested = run.judged.untested.as_ref().map(|_| "Not tested".to_owned());
     let ids = rest.exercised.iter().chain(&rest.not_exercised);
     let doubts = ids.map(|id| ((*id).to_owned(), doubt(&rest.standing(id), "").or_else(|| untested.clone())));
-    send(&Event::End(End::Complete(sentences, doubts.collect())));
+    send(&Event::End(End::Complete(sentences.join(" "), doubts.collect())));
+    Ok(())
 }
 
 /// The child's last words if a step does not return after a limit.

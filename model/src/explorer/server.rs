@@ -35,7 +35,6 @@ use super::http::{self, Reply, header};
 use super::own::{OwnPages, PlainRun};
 use super::pages::{Mode, Pages};
 use super::proxy::View;
-use super::report::Headline;
 use super::search::{LimitFlags, Search};
 use super::{address, index, manual};
 use crate::render::unmodelled::{mentions, without_steps};
@@ -46,15 +45,14 @@ pub(crate) fn serve(
     (listener, address): (TcpListener, &str),
     registry: &Registry,
     root: Option<View>,
-    own: OwnPages,
+    mut own: OwnPages,
     limits: LimitFlags,
 ) -> io::Result<()> {
-    let entries: Vec<_> = own.counterexamples.into_iter().chain(counterexamples(registry)).collect();
+    let entries: Vec<_> = own.counterexamples.drain(..).chain(counterexamples(registry)).collect();
     let mut site = Site {
         listed: entries.len(),
         entries,
-        plain: own.plain,
-        headlines: own.headlines,
+        own,
         pages: Pages::new(Mode::Served, registry),
         rendered: HashMap::new(),
         root: root.map(Rc::new),
@@ -74,8 +72,8 @@ struct Site<'a> {
     /// The index has the first `listed` of them. The others are known limits that an address has named.
     entries: Vec<Counterexample>,
     listed: usize,
-    plain: Vec<PlainRun>,
-    headlines: Vec<Headline>,
+    /// The user's other pages and results.
+    own: OwnPages,
     pages: Pages<'a>,
     /// The pages that were requested, by their routes. An open page asks for its own every few seconds.
     rendered: HashMap<String, Rc<str>>,
@@ -120,10 +118,13 @@ fn tag_of(contents: impl Hash) -> String {
     format!("\"{:x}\"", BuildHasherDefault::<DefaultHasher>::default().hash_one(contents))
 }
 
-/// Adds the script that watches the server. In an explorer, `start` is the path to open if the address names none.
-fn watched(page: &str, tag: &str, start: &Indices) -> Reply {
-    let script =
-        format!("<script data-tag='{tag}' data-start='{start}'>{}</script></body>", include_str!("web/served.js"));
+/// Adds the script that watches the server. In an explorer, `start` is the path to open if the address names none, and
+/// `back` the file of its page.
+fn watched(page: &str, tag: &str, start: &Indices, back: &str) -> Reply {
+    let script = format!(
+        "<script data-tag='{tag}' data-start='{start}' data-page='{back}'>{}</script></body>",
+        include_str!("web/served.js")
+    );
     Reply::new(200, "text/html", page.replace("</body>", &script))
 }
 
@@ -140,7 +141,7 @@ impl Site<'_> {
             return Ok(Reply::text(412, "The server was restarted with another question.\n"));
         }
         match resource {
-            Resource::Page(text) => Ok(watched(&text, &tag, &Indices::default())),
+            Resource::Page(text) => Ok(watched(&text, &tag, &Indices::default(), "")),
             Resource::Explorer(view, route) => self.explore(&view, request.method(), route, &tag),
             Resource::Moved(location) => Ok(moved(&location)),
             Resource::Name(name, route) => Ok(self.redirect(name, route)),
@@ -193,14 +194,17 @@ impl Site<'_> {
         if let Some(entry) = self.entry(slug) {
             return self.pages.counterexample(&self.entries[entry]).map(Some);
         }
-        if let Some(run) = self.plain.iter().find(|run| run.slug == slug) {
+        if let Some(run) = self.own.plain.iter().find(|run| run.slug == slug) {
             return Ok(self.pages.plain(run));
+        }
+        if let Some(page) = self.own.reviews.iter().find(|page| page.slug == slug) {
+            return Ok(Some(self.pages.review(page)));
         }
         let entries = &self.entries[..self.listed];
         let listed = listed_findings(entries, true);
         if slug == "index" {
             let question = self.root.as_deref().map(View::heading);
-            return Ok(Some(self.pages.index((entries, &self.plain), &self.headlines, &listed, true, question)));
+            return Ok(Some(self.pages.index(entries, &self.own, &listed, true, question)));
         }
         let findings = linked_findings(entries, &listed);
         let finding = findings.iter().find(|finding| manual::file(finding) == file);
@@ -211,20 +215,32 @@ impl Site<'_> {
         if let Some(view) = self.root.as_ref().filter(|root| root.instance.name() == slug).or(self.views.get(slug)) {
             return Ok(Some(Rc::clone(view)));
         }
-        let view = if let Some(PlainRun { instance, path, title, .. }) = self.plain.iter().find(|run| run.slug == slug)
-        {
-            View { instance: instance.clone(), path: path.clone(), property: None, title: Some(title.clone()) }
-        } else if let Some(instance) = slug.contains('/').then(|| self.registry.resolve(slug).ok()).flatten() {
-            View { instance, path: Indices(vec![0]), property: None, title: None }
-        } else {
-            let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
-                return Ok(None);
+        let view =
+            if let Some(PlainRun { instance, path, title, .. }) = self.own.plain.iter().find(|run| run.slug == slug) {
+                View {
+                    instance: instance.clone(),
+                    path: path.clone(),
+                    property: None,
+                    title: Some(title.clone()),
+                    page: Some(slug.to_owned()),
+                }
+            } else if let Some(instance) = slug.contains('/').then(|| self.registry.resolve(slug).ok()).flatten() {
+                View { instance, path: Indices(vec![0]), property: None, title: None, page: None }
+            } else {
+                let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
+                    return Ok(None);
+                };
+                let entry = &self.entries[at];
+                let Violation { instance, path, property } =
+                    if slug == entry.slug { entry.shortest()? } else { entry.shown(self.registry)? };
+                View {
+                    instance,
+                    path,
+                    property: Some(property.to_owned()),
+                    title: Some(entry.title.clone()),
+                    page: Some(entry.slug.clone()),
+                }
             };
-            let entry = &self.entries[at];
-            let Violation { instance, path, property } =
-                if slug == entry.slug { entry.shortest()? } else { entry.shown(self.registry)? };
-            View { instance, path, property: Some(property.to_owned()), title: Some(entry.title.clone()) }
-        };
         Ok(Some(Rc::clone(self.views.entry(slug.to_owned()).or_insert(Rc::new(view)))))
     }
 
@@ -249,8 +265,8 @@ impl Site<'_> {
     fn link_named(&self, name: &str) -> Option<String> {
         let entries = &self.entries[..self.listed];
         let own = || entries.iter().find(|entry| entry.slug == name).map(|entry| entry.slug.clone());
-        let plain = || self.plain.iter().find(|run| run.slug == name);
-        let slug = own().or_else(|| Some(self.bug_named(name)?.slug)).or_else(|| Some(plain()?.slug.clone()));
+        let other = || self.own.slugs().find(|slug| *slug == name).map(str::to_owned);
+        let slug = own().or_else(|| Some(self.bug_named(name)?.slug)).or_else(other);
         let finding = || match bugs_named(name.trim_start_matches("finding-"), self.registry)[..] {
             [first, ..] => first.as_finding().map(manual::link),
             _ => None,
@@ -258,8 +274,11 @@ impl Site<'_> {
         let rows = || index::bugs(entries, &listed_findings(entries, true), true, self.registry);
         // A user's title must not take a bug's name.
         let titled = || {
-            let runs = self.plain.iter().filter(|run| index::key(&run.title) == index::key(name));
-            Some(format!("{}.html", runs.min_by_key(|run| run.title != name)?.slug))
+            let runs = self.own.plain.iter().map(|run| (&run.title, &run.slug));
+            let reviews = self.own.reviews.iter().map(|page| (&page.title, &page.slug));
+            let all = entries.iter().map(|entry| (&entry.title, &entry.slug)).chain(runs).chain(reviews);
+            let equal = all.filter(|(title, _)| index::key(title) == index::key(name));
+            Some(format!("{}.html", equal.min_by_key(|(title, _)| *title != name)?.1))
         };
         let link = slug.map(|slug| format!("{slug}.html")).or_else(finding);
         link.or_else(|| index::link_named(name, &rows())).or_else(titled)
@@ -287,7 +306,12 @@ impl Site<'_> {
             file => {
                 let body = view.file(file, self.backends.get(configuration, file)?);
                 return Ok(match file {
-                    "" => watched(&body, tag, &view.path),
+                    "" => watched(
+                        &body,
+                        tag,
+                        &view.path,
+                        &view.page.as_ref().map_or_default(|slug| format!("{slug}.html")),
+                    ),
                     "app.css" => Reply::new(200, "text/css", body),
                     _ => Reply::new(200, "text/javascript", body),
                 });

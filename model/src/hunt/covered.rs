@@ -31,7 +31,7 @@ impl Covered {
 
 impl Coverage {
     /// What was covered, and the main faults that were not.
-    pub(super) fn brief(&self) -> [String; 2] {
+    pub(crate) fn brief(&self) -> [String; 2] {
         let [exhausted, walks] = [self.exhausted.len() as u64, self.walks].map(grouped);
         let absent: Vec<_> = self.never_enabled.iter().chain(&self.never_occurred).map(String::as_str).collect();
         let sampled = first_of(&self.only_sampled, 2, "others").join(", ");

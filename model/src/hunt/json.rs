@@ -9,7 +9,10 @@ use serde::{Deserialize, Serialize};
 use super::coverage::Coverage;
 use super::equal_events::Cost;
 use super::patch::{Runs, Unshared};
-use super::report::{command, cost_command, cost_title, headline, raised_budgets, stall};
+use super::report::{
+    command, comparison, cost_command, cost_description, cost_title, description, headline, raised_budgets, stall,
+    title, totals,
+};
 use super::{Entry, HuntResult, differences};
 use crate::cause::CauseKeys;
 use crate::check::verdict::Answer;
@@ -21,17 +24,21 @@ use crate::compare::Effect;
 #[schemars(rename = "Hunt")]
 pub(crate) struct HuntReport {
     /// The question file, or else the same as `design`.
-    name: String,
+    pub(crate) name: String,
+    /// The question file.
+    pub(crate) file: Option<String>,
     /// The design, as the arguments of `hunt`.
     pub(crate) design: String,
     /// What the hunt did not take from the question file.
-    ignored: Vec<String>,
+    pub(crate) ignored: Vec<String>,
     /// If the design is a Kafka release, what its model assumes.
-    assumptions: Vec<String>,
+    pub(crate) assumptions: Vec<String>,
     /// The conclusion in a sentence.
     pub(crate) summary: String,
+    /// The counts, and why they do not explain the exit code.
+    pub(crate) totals: String,
     /// The design without the change, in words.
-    baseline: Option<String>,
+    pub(crate) baseline: Option<String>,
     /// One violation of the design per cause.
     pub(crate) verdicts: Vec<HuntVerdict>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
@@ -44,14 +51,16 @@ pub(crate) struct HuntReport {
     pub(crate) differences: Vec<ReportedDifference>,
     /// For the review of a patch, what only one of the two programs has.
     pub(crate) unshared: Option<Unshared>,
-    coverage: Coverage,
+    pub(crate) coverage: Coverage,
     /// Enabled faults that never occurred, and missing work.
-    warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
+    /// Other sentences that qualify the result.
+    pub(crate) notes: Vec<String>,
     /// True if the hunt was cut short.
     pub(crate) cut: bool,
     /// What has cut it short.
     pub(crate) cut_by: Option<String>,
-    failed_assertion: Option<FailedAssertion>,
+    pub(crate) failed_assertion: Option<FailedAssertion>,
     /// Why the hunt tested nothing, or not one of the user's changes.
     pub(crate) untested: Option<String>,
     /// The time that the hunt took. With an `effort`, it is the counted work.
@@ -64,21 +73,32 @@ pub(crate) struct HuntReport {
 
 impl HuntReport {
     pub(crate) fn of(outcome: &HuntResult) -> Self {
+        let compared = |entry: &Entry, fails: bool| {
+            let mut verdict = HuntVerdict::of(entry, fails);
+            let experiments = comparison(outcome, entry);
+            if !experiments.is_empty() {
+                verdict.description = format!("{} {experiments}", verdict.description);
+            }
+            verdict
+        };
         Self {
             name: outcome.label.name.clone(),
+            file: outcome.label.file.as_ref().map(|file| file.display().to_string()),
+            totals: totals(outcome),
             design: outcome.label.design.clone(),
             ignored: outcome.label.ignored.clone(),
             assumptions: outcome.assumptions.clone(),
             summary: headline(outcome),
             baseline: outcome.is_changed.then(|| outcome.variant.clone()),
-            verdicts: outcome.entries.iter().map(|entry| HuntVerdict::of(entry, outcome.fails(entry))).collect(),
-            fixed: outcome.fixed.iter().map(|entry| HuntVerdict::of(entry, false)).collect(),
-            cost: outcome.costs.first().map(ReportedCost::of),
-            costs: outcome.costs.iter().map(ReportedCost::of).collect(),
+            verdicts: outcome.entries.iter().map(|entry| compared(entry, outcome.fails(entry))).collect(),
+            fixed: outcome.fixed.iter().map(|entry| compared(entry, false)).collect(),
+            cost: outcome.costs.first().map(|cost| ReportedCost::of(cost, outcome)),
+            costs: outcome.costs.iter().map(|cost| ReportedCost::of(cost, outcome)).collect(),
             differences: outcome.differences.iter().map(|one| ReportedDifference::of(one, &outcome.variant)).collect(),
             unshared: outcome.unshared.clone(),
             coverage: outcome.coverage.clone(),
             warnings: outcome.coverage.warnings.clone(),
+            notes: outcome.notes.clone(),
             cut: outcome.cut.is_some(),
             cut_by: outcome.cut.clone(),
             failed_assertion: outcome.failed_assertion.clone(),
@@ -100,25 +120,29 @@ pub(crate) struct HuntVerdict {
     /// The id of the violated property.
     pub(crate) property: String,
     /// That property's name.
-    name: String,
+    pub(crate) name: String,
     /// That property in a sentence.
     statement: String,
+    /// Its heading: what the change does to it, and its cause.
+    pub(crate) title: String,
+    /// What fails, and what the experiments on the other design have shown.
+    pub(crate) description: String,
     /// The names of all properties that the cause violates.
     properties: Vec<String>,
     expected: Answer,
     found: Answer,
     /// False if it fails the hunt.
-    as_expected: bool,
+    pub(crate) as_expected: bool,
     /// The path to the violation as action indices, such as `0/0/3`.
     pub(crate) path: String,
     /// Those steps in words.
     steps: Vec<String>,
     /// True if no shorter path exists within these bounds.
-    shortest: bool,
+    pub(crate) shortest: bool,
     /// Set for endless work, which no state of the path shows.
     pub(crate) stall: Option<Stall>,
     /// The command that shows the steps.
-    command: String,
+    pub(crate) command: String,
     /// What the user's change does to it.
     pub(crate) change: Option<Effect>,
     /// The other side of the comparison, within the same bounds.
@@ -135,13 +159,13 @@ pub(crate) struct HuntVerdict {
     /// True if the change adds it, or if it has no known cause.
     new: bool,
     /// True if the question file expects the cause.
-    expected_by_file: bool,
+    pub(crate) expected_by_file: bool,
     /// True if the change brings a known bug back.
     regression: bool,
     /// True if it is a stored counterexample.
     stored: bool,
     /// The cause's name, or else the property's.
-    cause: String,
+    pub(crate) cause: String,
     /// True if the cause came into Kafka after the release that was hunted.
     came_later: Option<bool>,
     /// The name of our finding.
@@ -149,7 +173,7 @@ pub(crate) struct HuntVerdict {
     /// The id of a bug in Kafka's history.
     kafka_bug: Option<String>,
     /// The description of a known limit.
-    known_limit: Option<String>,
+    pub(crate) known_limit: Option<String>,
     /// The situation in which the settings permit the violation.
     permitted: Option<String>,
 }
@@ -165,6 +189,8 @@ impl HuntVerdict {
             property: case.property_id().to_owned(),
             name: case.property_name().to_owned(),
             statement: case.statement().to_owned(),
+            title: title(entry),
+            description: description(entry),
             properties: entry.properties.iter().map(ToString::to_string).collect(),
             expected: Answer::Holds,
             found: Answer::FailsIn(case.path.steps() as u64),
@@ -202,9 +228,11 @@ pub(crate) struct ReportedCost {
     /// The name of the design within the bounds that show it.
     pub(crate) configuration: String,
     /// The baseline within the same bounds.
-    other_configuration: String,
+    pub(crate) other_configuration: String,
     /// The harm in a sentence.
     pub(crate) harm: String,
+    /// What the baseline does after the same events.
+    pub(crate) description: String,
     /// The harm's name in a question file.
     name: String,
     /// The rule, the mutant or the patch without which the same events are harmless.
@@ -217,17 +245,18 @@ pub(crate) struct ReportedCost {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) runs: Option<Runs>,
     /// The command that shows them.
-    command: String,
+    pub(crate) command: String,
     /// False if it fails the hunt.
-    as_expected: bool,
+    pub(crate) as_expected: bool,
 }
 
 impl ReportedCost {
-    fn of(cost: &Cost) -> Self {
+    fn of(cost: &Cost, outcome: &HuntResult) -> Self {
         Self {
             configuration: cost.sides.changed.instance.name().to_owned(),
             other_configuration: cost.sides.baseline.instance.name().to_owned(),
             harm: cost_title(cost),
+            description: cost_description(outcome, cost),
             name: cost.name().to_owned(),
             cause: cost.cause.clone(),
             events: cost.harmful.events.clone(),

@@ -127,6 +127,7 @@ impl Options {
 pub(crate) struct Label {
     /// The question file, or else the same as `design`. It stays the same if the file is edited.
     pub(crate) name: String,
+    pub(crate) file: Option<std::path::PathBuf>,
     /// The design, as the arguments of `hunt`.
     pub(crate) design: String,
     /// What the hunt did not take from the design's files.
@@ -136,7 +137,7 @@ pub(crate) struct Label {
 impl Label {
     /// The label of a design that has no file.
     pub(crate) fn of(design: &str) -> Self {
-        Self { name: design.to_owned(), design: design.to_owned(), ignored: Vec::new() }
+        Self { name: design.to_owned(), file: None, design: design.to_owned(), ignored: Vec::new() }
     }
 }
 
@@ -246,7 +247,7 @@ impl HuntResult {
     }
 
     /// A permitted loss is a violation only for a user who has dropped the conditions.
-    fn fails(&self, entry: &Entry) -> bool {
+    pub(crate) fn fails(&self, entry: &Entry) -> bool {
         match self.fail_on {
             _ if self.refuses(entry) => true,
             FailOn::Any => entry.is_new() || self.unconditional || entry.cause().permitted().is_none(),

@@ -115,9 +115,9 @@ impl Unshared {
 #[serde(default)]
 pub(crate) struct Runs {
     /// The run of `configuration`.
-    own: Value,
+    pub(crate) own: Value,
     /// Its repetition in `other_configuration`.
-    other: Value,
+    pub(crate) other: Value,
 }
 
 impl Runs {

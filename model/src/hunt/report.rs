@@ -133,7 +133,7 @@ pub(super) fn headline(outcome: &HuntResult) -> String {
 }
 
 /// The counts, and why they do not explain the exit code.
-fn totals(outcome: &HuntResult) -> String {
+pub(super) fn totals(outcome: &HuntResult) -> String {
     let ([known, unknown, permitted], conclusion) = (kinds(outcome), outcome.conclusion());
     let mut parts = vec![format!("{unknown} new, {known} known")];
     if outcome.is_changed {
@@ -253,12 +253,17 @@ pub(super) fn cost_title(cost: &Cost) -> String {
 
 /// A cost's events, and the command that shows all its steps.
 fn cost_details(outcome: &HuntResult, cost: &Cost) -> String {
+    let text = cost_description(outcome, cost);
+    format!("{}{}  {}\n", numbered(&cost.harmful.events), paragraph(&text), cost_command(cost))
+}
+
+pub(super) fn cost_description(outcome: &HuntResult, cost: &Cost) -> String {
     let mut text = format!("That happens in no order of the steps of {} after the same events.", outcome.variant);
     if cost.fails() {
         let _ =
             write!(text, " A file accepts it with `expect: {{accepted: [{} because {}]}}`.", cost.name(), cost.cause);
     }
-    format!("{}{}  {}\n", numbered(&cost.harmful.events), paragraph(&text), cost_command(cost))
+    text
 }
 
 pub(super) fn cost_command(cost: &Cost) -> String {
@@ -303,7 +308,7 @@ fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
     Some(vec![if is_permitted { "permitted".to_owned() } else { compared.effect.to_string() }, name, without, with])
 }
 
-fn title(entry: &Entry) -> String {
+pub(super) fn title(entry: &Entry) -> String {
     let title =
         entry.diagnosis.words(Length::Long).unwrap_or_else(|| format!("{} is violated", entry.diagnosis.property));
     let lead = match entry.effect() {
@@ -331,7 +336,7 @@ fn details(outcome: &HuntResult, entry: &Entry) -> String {
 }
 
 /// What the experiments on the other side have shown.
-fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
+pub(super) fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
     let Some(compared) = &entry.compared else { return String::new() };
     let is_of_baseline = outcome.fixed.iter().any(|one| std::ptr::eq(one, entry));
     let there = if is_of_baseline { "With the change".to_owned() } else { format!("In {}", outcome.variant) };
@@ -376,7 +381,7 @@ pub(super) fn command(case: &Case) -> String {
     format!("{}{}{path}", show(&case.config), property.unwrap_or_default())
 }
 
-fn description(entry: &Entry) -> String {
+pub(super) fn description(entry: &Entry) -> String {
     let Entry { case, properties, counterexample, .. } = entry;
     let (cause, instance, id, steps) = (entry.cause(), &case.config.instance, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };

@@ -33,6 +33,10 @@ use crate::terminal::{print, warn};
 /// The limit of each check. Most need a small part of it.
 const MOST_STATES: u64 = 20_000_000;
 
+/// With `--only-failing`, the checks of a hunt's files visit this many states per second of that hunt. That keeps them
+/// below a tenth of its time.
+const STATES_PER_SECOND: f64 = 40_000.0;
+
 /// Several hunts can find the same cause, so each then has a numbered folder.
 ///
 /// Returns for each hunt the limit that has kept one of its files from being checked, unless that is the same on every
@@ -42,12 +46,15 @@ pub(crate) fn save(
     mut folder: OutputFolder<'_>,
     root: &Path,
     checker: &Checker<'_>,
+    only_failing: bool,
 ) -> Result<Vec<Option<StopReason>>, CliError> {
     let save_hunt = |(index, outcome): (usize, &hunt::HuntResult)| {
         let root = if outcomes.len() > 1 { root.join((index + 1).to_string()) } else { root.to_owned() };
         let origin = format!("# It was saved by a hunt of {}.", printable(&outcome.label.design));
         let mut first_cut = None;
-        for entry in &outcome.entries {
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "an estimate")]
+        checker.states_left.set(if only_failing { (outcome.seconds * STATES_PER_SECOND) as u64 } else { u64::MAX });
+        for entry in outcome.entries.iter().filter(|entry| !only_failing || outcome.fails(entry)) {
             let cut = save_entry((entry, &origin), &mut folder, &root, checker)?;
             first_cut = first_cut.or(cut.filter(|cut| *cut != StopReason::States));
         }
@@ -99,6 +106,8 @@ pub(crate) struct Checker<'a> {
     options: Options,
     /// The limit that has ended a check of the current file.
     cut: Cell<Option<StopReason>>,
+    /// What the checks of the current hunt's files may still visit.
+    states_left: Cell<u64>,
 }
 
 #[derive(Clone)]
@@ -112,9 +121,12 @@ struct Draft {
 
 impl<'a> Checker<'a> {
     pub(crate) fn new(registry: &'a Registry, threads: usize, limits: Limits) -> Self {
-        let limits = Limits { states: Some(MOST_STATES), ..limits };
         let options = Options { all: false, threads, bless: false, matrix: PathBuf::new(), limits, spread: None };
-        Self { registry, options, cut: Cell::default() }
+        Self { registry, options, cut: Cell::default(), states_left: Cell::new(u64::MAX) }
+    }
+
+    fn limits(&self) -> Limits {
+        Limits { states: Some(MOST_STATES.min(self.states_left.get())), ..self.options.limits.clone() }
     }
 
     /// Returns the file, and why it is no regression test although its cause has a fix.
@@ -262,14 +274,14 @@ impl<'a> Checker<'a> {
     /// True if the entry's own steps still fail, or if the property's shortest violation has its cause.
     fn has_bug(&self, entry: &Entry, draft: &Draft) -> bool {
         let (diagnoser, question) = (Diagnoser::quick(self.registry), repaired(&draft.question, &draft.fixes));
-        let searched = || diagnoser.searched(question.clone(), entry.case.property, &self.options.limits);
+        let searched = || diagnoser.searched(question.clone(), entry.case.property, &self.limits());
         let is_own = |case| diagnoser.diagnose(&case).name() == entry.name();
         diagnoser.moved(&entry.case, question.clone()).is_some_and(is_own) || searched().is_some_and(is_own)
     }
 
     /// Checks the draft's text, with `fix` as a flag would apply it. An error says why there is no result.
     fn check(&self, draft: &Draft, fix: Option<&Repair>, names_causes: bool) -> Result<CheckResult, String> {
-        let options = &self.options;
+        let options = &Options { limits: self.limits(), ..self.options.clone() };
         if let Some(cut) = options.limits.stopped() {
             return Err(self.cut_short(cut));
         }
@@ -286,6 +298,7 @@ impl<'a> Checker<'a> {
             start: Instant::now(),
         };
         let outcome = checker.run(plan).map_err(|error| error.to_string())?;
+        self.states_left.update(|left| left.saturating_sub(outcome.report.unique));
         if !outcome.report.cut {
             return Ok(outcome);
         }

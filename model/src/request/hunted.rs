@@ -113,6 +113,7 @@ impl Hunted {
         let is_setting = |name: &str| config.bounds.iter().any(|key| key.has_kafka_name(name));
         let settings: Vec<_> = given.bounds.iter().filter(|(name, _)| is_setting(name)).cloned().collect();
         hunted.label.design += &(flags("set", &settings) + &flags("rule", &own_rules(given, registry)));
+        hunted.label.file.clone_from(file);
         hunted.label.name = file.iter().map(|file| printable(&file.display().to_string())).collect();
         hunted.question.bounds.extend(settings);
         hunted.question.rules.clone_from(&given.rules);

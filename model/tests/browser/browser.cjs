@@ -1,4 +1,4 @@
-// Starts Chromium and `explore` for the browser tests.
+// Starts Chromium, or Firefox if FIREFOX names it, and `explore` for the browser tests.
 "use strict";
 
 const assert = require("node:assert/strict");
@@ -7,11 +7,15 @@ const fs = require("node:fs");
 const os = require("node:os");
 const { createInterface } = require("node:readline");
 const { after, before } = require("node:test");
-const { chromium } = require("playwright-core");
+const { chromium, firefox } = require("playwright-core");
 
 let browser;
 
-before(async () => (browser = await chromium.launch({ executablePath: process.env.CHROMIUM })));
+const { CHROMIUM, FIREFOX } = process.env;
+// This channel drives an unmodified Firefox, through WebDriver BiDi.
+const launch = () => (FIREFOX ? firefox.launch({ channel: "moz-firefox", executablePath: FIREFOX }) : chromium.launch({ executablePath: CHROMIUM }));
+
+before(async () => (browser = await launch()));
 after(() => browser.close());
 
 /** Starts `explore` in a directory whose `ui` folder would break the page if it were served. */
@@ -41,7 +45,7 @@ async function explore(t, ...args) {
  */
 async function withPage(url, use, { failedRequests = false, ...options } = {}) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, ...options });
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(60_000);
   const problems = [];
   page.on("console", (message) => message.type() === "error" && !failedRequests && problems.push(message.text()));
   page.on("pageerror", (error) => problems.push(error.message));
@@ -60,6 +64,6 @@ function questions(t, files) {
   return folder;
 }
 
-const screenshot = (page, name) => page.screenshot({ path: `target/screenshots/${name}.png` });
+const screenshot = (page, name) => page.screenshot({ path: `target/screenshots/${FIREFOX ? "firefox-" : ""}${name}.png` });
 
 module.exports = { explore, questions, screenshot, withPage };

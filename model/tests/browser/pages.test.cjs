@@ -199,6 +199,10 @@ test("the index finds a bug by what its users see", async () => {
     for (const [words, name] of [
       ["STALE_MEMBER_EPOCH", "KIP-1251"],
       ["OffsetsForLeaderEpoch", "KAFKA-6361"],
+      ["divergence", "KAFKA-6361"],
+      ["LogTruncationException", "KAFKA-7747"],
+      ["org.apache.kafka.common.errors.StaleMemberEpochException:", "KIP-1251"],
+      ["delete.retention.ms", "KAFKA-8522"],
       ["delete.retention.ms", "KAFKA-4545"],
       ["https://issues.apache.org/jira/browse/KAFKA-6361?focusedCommentId=1", "KAFKA-6361"],
     ]) {
@@ -241,7 +245,7 @@ test("every page marks the steps that its text names", () => {
   for (const file of fs.readdirSync(folder)) {
     const [page, details] = fs.readFileSync(folder + file, "utf8").split('<section id="details">');
     if (!details) continue;
-    const [run, fixed = ""] = page.split('<div class="run fixed">');
+    const [run, fixed = ""] = page.split('<div class="run fixed"');
     assert.deepEqual(marked(run, "errs"), numbers(page, /id="why"><a href="#step-(\d+)/g), file);
     assert.deepEqual(marked(run, "fails"), numbers(details, /id="harm">.*\n.*href="#step-(\d+)/g), file);
     const left = numbers(details, /class="left">[^#]*#step-(\d+)/g);

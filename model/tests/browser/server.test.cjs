@@ -103,7 +103,7 @@ test("the address: an open tab notices a stopped server and an edited question",
     await page.getByRole("link", { name: "Open the current question" }).click();
     await page.locator("#command", { hasText: /show replication.* --path 0$/ }).waitFor();
     await steps.getByRole("link", { name: "Load this address again" }).click();
-    await steps.locator("li", { hasText: "The current question: replication" }).waitFor();
+    await steps.locator("li", { hasText: /The current question: .*q\.yaml: replication/ }).waitFor();
   }, FAILED_REQUESTS), FAILED_REQUESTS);
 });
 
@@ -123,6 +123,7 @@ test("the search: a rule that takes no effect earns no pass", async (t) => {
     await page.click("#run");
     await progress(page, /^Done in .* took no effect/);
     assert.doesNotMatch(await page.textContent("#others"), /Safety holds/);
+    assert.match(await page.title(), /--rule KIP-903=undone/);
   });
 });
 
@@ -133,8 +134,66 @@ test("the address: a story that passes is found by its title, and takes no bug's
   assert.equal(await opens("/lostack"), await opens("/lost-ack"));
   await withPage(new URL("/index.html#search=giraffe", url).href, async (page) => {
     await page.locator("#count", { hasText: /^1 of/ }).waitFor();
-    assert.deepEqual(await page.locator("#plain a:visible").allInnerTexts(), ["Giraffe 日本語"]);
-    assert.equal(await opens("/giraffe-日本語"), await page.locator("#plain a:visible").evaluate((link) => link.href));
+    assert.deepEqual(await page.locator(".subject h2 a:visible").allInnerTexts(), ["Giraffe 日本語"]);
+    assert.equal(await opens("/giraffe-日本語"), await page.locator(".subject h2 a:visible").evaluate((link) => link.href));
+  });
+});
+
+test("the address: a review's page leads to both designs in the explorer, and back", async (t) => {
+  const report = `${questions(t, {})}/report.json`;
+  spawnSync(process.env.FENCEPOST_MODEL, ["check", "fencing/4.4/two-members-one-target", "--rule", "commit_check=strict", "--json", report]);
+  await withPage((await explore(t, report)).url, async (page) => {
+    assert.match(await page.innerText("h1"), /^Review of .*commit_check=strict/);
+    await screenshot(page, "review-index");
+    await page.getByRole("link", { name: /^Added: / }).first().click();
+    await page.locator(".frame.current h2", { hasText: "with the change" }).waitFor();
+    await screenshot(page, "review-added");
+    await page.keyboard.press("f");
+    await page.locator(".frame.current h2", { hasText: "without the change" }).waitFor();
+    const here = page.url();
+    await page.getByRole("link", { name: "Stateright's explorer" }).click();
+    await page.locator("#verdict", { hasText: "violates no property" }).waitFor();
+    assert.doesNotMatch(await page.innerText("#command"), /strict/);
+    await page.getByRole("link", { name: "Back to the page" }).click();
+    await page.waitForURL(here);
+    await page.setViewportSize({ width: 390, height: 800 });
+    await screenshot(page, "phone-review");
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  });
+});
+
+test("a long title and a long log stay readable", async (t) => {
+  const steps = "[append k, append l, {append: [k, tombstone]}, append l, append k, append m, append k, append l, {append: [l, tombstone]}, append k, roll, clean]";
+  const folder = questions(t, { "a.yaml": `title: ${"W".repeat(300)}\nconfiguration: compaction/4.4\nsteps: ${steps}` });
+  spawnSync(process.env.FENCEPOST_MODEL, ["gallery", "--out", `${folder}/pages`, `${folder}/a.yaml`]);
+  for (const width of [390, 1280]) {
+    await withPage(`file://${folder}/pages/index.html`, async (page) => {
+      const overflow = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+      assert((await overflow()) <= 0);
+      await page.locator(".entries a").first().click();
+      await page.locator(".frame.current .cell.offending").first().waitFor();
+      await screenshot(page, `${width}-long-log`);
+      assert((await overflow()) <= 0);
+      const words = page.locator(".frame.current .cell > *", { hasText: /^\S+$/ });
+      assert.deepEqual(await words.evaluateAll((all) => all.filter((word) => word.offsetHeight > 20).map((word) => word.textContent)), []);
+      const culprit = await page.locator(".frame.current .cell.offending").first().boundingBox();
+      assert(culprit.x >= 0 && culprit.x + culprit.width <= width);
+    }, { viewport: { width, height: 800 } });
+  }
+});
+
+test("the explorer opens with its button in view, and says what the last step has decided and cleared", async (t) => {
+  const { url } = await explore(t, "replication/4.4/fast-fail-over", "--rule", "KIP-279=undone", "--path", "0/0/2/2/2/2/1/0/0/0/0");
+  await withPage(url, async (page) => {
+    const isInView = async (locator) => ((box) => box.y >= 0 && box.y < 768)(await locator.first().boundingBox());
+    assert(await isInView(page.locator("svg text", { hasText: "so it truncates nothing" })));
+    assert(await isInView(page.locator("svg text", { hasText: "truncation: cleared*" })));
+    assert.match(await page.innerText(".path-list li:last-child"), /^B receives from A: /);
+    await screenshot(page, "explorer-decision");
+    await page.goto(new URL("/explore/kip-320/", url).href);
+    await page.locator("svg .offending").first().waitFor();
+    assert(await isInView(page.locator("#run")));
+    assert.match(await page.locator("#page").getAttribute("href"), /^\/kip-320\.html$/);
   });
 });
 
@@ -145,7 +204,7 @@ test("the search: its counterexamples are those of check, and the other properti
   assert(violations.length > 0);
   await withPage((await explore(t, configuration)).url, async (page) => {
     await page.click("#run");
-    await progress(page, /^Done in .* Every state was checked/);
+    await progress(page, /^Done in .* Checked all [\d,]+ states/);
     const links = page.locator("h3:text-is('Global') + ul a");
     const paths = await links.evaluateAll((all) => all.map((link) => link.hash.replace("#/steps/", "")));
     assert.deepEqual(paths.sort(), violations.map((violation) => violation.path).sort());

@@ -23,7 +23,9 @@ fn linked_pages(folder: &Folder, arguments: &str, code: i32, words: &[&str]) -> 
     assert!(output.contains(&format!("Wrote {} page", pages.len())), "{output}{:?}", pages.keys());
     let index = pages.remove("index.html").expect("an index");
     for name in pages.keys() {
-        assert!(index.contains(&format!("href=\"{name}")), "the index lacks {name}");
+        let link = format!("href=\"{name}");
+        let is_of_finding = name.starts_with("finding-") && pages.values().any(|page| page.contains(&link));
+        assert!(index.contains(&link) || is_of_finding, "the index lacks {name}");
     }
     pages.into_values().collect()
 }
@@ -51,27 +53,19 @@ fn every_question_has_its_own_pages_under_its_title() {
 }
 
 #[test]
-fn a_hunts_fixed_and_added_violations_are_compared_with_the_other_design() {
-    for (rule, key, lead, other) in [
-        ("current_epoch=checked-while-behind", "fixed", "Fixed", "with"),
-        ("commit_check=strict", "verdicts", "Added", "without"),
-    ] {
-        let folder = Folder::new();
-        folder.run(&format!("hunt fencing/4.4 --rule {rule} --effort 1 --json r.json"));
-        let (report, pages) = (folder.report(), linked_pages(&folder, "r.json", 0, &[]));
-        let verdicts =
-            report[key].as_array().expect("verdicts").iter().filter(|one| one["change"] == lead.to_lowercase());
-        let own: Vec<_> = pages.iter().filter(|page| page.contains(&format!("<h1>{lead}: "))).collect();
-        assert!(!own.is_empty() && own.len() == verdicts.clone().count(), "{lead}: {report:#}");
-        for verdict in verdicts {
-            let heading = format!("The two designs part at step {}.", verdict["parts_at"]);
-            let result = format!("<b>{other} the change</b> does not violate");
-            assert!(own.iter().any(|page| page.contains(&heading) && page.contains(&result)), "{heading}");
-        }
-        let edited = report.to_string().replace("\"path\":\"0/", "\"path\":\"0/99/");
-        fs::write(folder.0.path().join("r.json"), edited).expect("written");
-        expect(&folder, "gallery --out g r.json", 2, &["r.json: step 1 takes action 99"]);
+fn a_hunts_fixed_violations_are_compared_with_the_change() {
+    let folder = Folder::new();
+    folder.run("hunt fencing/4.4 --rule current_epoch=checked-while-behind --effort 1 --json r.json");
+    let (report, pages) = (folder.report(), linked_pages(&folder, "r.json", 0, &[]));
+    assert!(crate::result_pages::assert_pages_agree(&folder).contains("fixed"));
+    for verdict in report["fixed"].as_array().expect("verdicts").iter().filter(|one| one["change"] == "fixed") {
+        let heading = format!("The change acts at step {}.", verdict["parts_at"]);
+        let result = "<b>with the change</b> does not violate";
+        assert!(pages.iter().any(|page| page.contains(&heading) && page.contains(result)), "{heading}");
     }
+    let edited = report.to_string().replace("\"path\":\"0/", "\"path\":\"0/99/");
+    fs::write(folder.0.path().join("r.json"), edited).expect("written");
+    expect(&folder, "gallery --out g r.json", 2, &["r.json: step 1 takes action 99"]);
 }
 
 #[test]
@@ -79,14 +73,16 @@ fn a_limit_ends_the_gallery_with_the_pages_that_it_has() {
     assert!(linked_pages(&Folder::new(), "--time-limit 0", 4, &["the time limit left out"]).is_empty());
     let large = "title: Large\nconfiguration: fencing/kafka-4.2/two-members-two-targets:members=3";
     let pages = linked_pages(&with_files(&[("q.yaml", large)]), "q.yaml --state-limit 20000", 4, &["state limit"]);
-    assert!(pages.iter().any(|page| page.contains("owner-commit-accepted") && page.contains("was cut short")));
+    assert!(
+        pages.iter().any(|page| page.contains("owner-commit-accepted") && page.contains("cut short (state limit)"))
+    );
 }
 
 #[test]
 fn the_questions_of_a_gallery_share_its_time_limit() {
     let large = "configuration: replication/kafka-4.4/general:brokers=3:writes=2,2,2:epochs=3:crashes=1";
     let folder = with_files(&[("a.yaml", large), ("b.yaml", "configuration: fencing/kafka-4.4/rebalance-timer")]);
-    linked_pages(&folder, ". --time-limit 1", 4, &["rebalance-timer was cut short (time limit)"]);
+    linked_pages(&folder, ". --time-limit 1", 4, &["a.yaml: cut short (time limit)"]);
 }
 
 #[test]

@@ -45,6 +45,7 @@ mod questions;
 mod releases;
 mod reports;
 mod resend;
+mod result_pages;
 mod route;
 mod saved;
 mod scenario;

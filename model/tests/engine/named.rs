@@ -202,10 +202,7 @@ fn a_reason_against_a_design_names_its_source_or_is_marked_as_ours() {
     assert!(
         text.contains("The review of PR 4882: It was not rejected, but left to a separate Jira issue. Our analysis:")
     );
-    assert!(
-        text.contains("checkpoint-list ERROR, cut short Our analysis: The checkpoint"),
-        "{text}"
-    );
+    assert!(text.contains("checkpoint-list ERROR, cut short Our analysis: The checkpoint"), "{text}");
 }
 
 #[test]

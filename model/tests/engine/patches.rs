@@ -10,6 +10,7 @@ use serde_json::Value;
 use crate::answers::words;
 use crate::program::Folder;
 use crate::questions::{expect, read};
+use crate::result_pages::assert_pages_agree;
 
 const HUNT: &str = "--effort 1 --threads 1 --json r.json";
 
@@ -33,6 +34,15 @@ fn a_program_against_itself_has_no_difference() {
         assert_eq!(entry["runs"]["own"]["frames"], entry["runs"]["other"]["frames"]);
         assert!(entry["runs"]["own"]["frames"].is_array());
     }
+    // The pages of a patch come from these runs alone, because no other program has its configurations.
+    let mut added = report.clone();
+    added["verdicts"][0]["change"] = "added".into();
+    added["verdicts"][0]["configuration"] = "patched/model/bounds".into();
+    fs::write(folder.0.path().join("r.json"), added.to_string()).expect("written");
+    assert!(assert_pages_agree(&folder).contains("added"));
+    added["verdicts"][0]["runs"]["own"]["lanes"] = serde_json::json!([]);
+    fs::write(folder.0.path().join("r.json"), added.to_string()).expect("written");
+    expect(&folder, "gallery --out g r.json", 2, &["a lane or a message that they lack"]);
 }
 
 #[test]
@@ -90,6 +100,7 @@ fn a_review_shows_what_clients_see_and_exports_what_it_adds() {
         1,
         &["Exported out/"],
     );
+    assert!(assert_pages_agree(&folder).contains("added"));
     assert!(words(&text).contains("Also differs: a commit that is accepted in Kafka 4.4.0 is now rejected"), "{text}");
     let report = folder.report();
     let differences = report["differences"].as_array().expect("a list");

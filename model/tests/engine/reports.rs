@@ -59,8 +59,7 @@ fn the_index_starts_with_the_result_and_then_the_cost() {
     let cost = json!({"configuration": "gaps/fixed/general", "harm": "Added: a stall", "events": ["A crashes"]});
     let summary = "This adds <1> bug.";
     let index = index_of(&json!({"verdicts": [], "coverage": {}, "summary": summary, "cost": cost, "exit_code": 1}), 0);
-    let places =
-        ["<b>FAIL</b>", "This adds &lt;1&gt; bug.", "Added: a stall", "A crashes"].map(|part| index.find(part));
+    let places = [">FAIL</b>", "This adds &lt;1&gt; bug.", "Added: a stall", "A crashes"].map(|part| index.find(part));
     assert!(places[0].is_some() && places.is_sorted(), "{index}");
 }
 

@@ -22,12 +22,24 @@ function hasRelease(word, row, known) {
  */
 const nameKey = (name) => name.toLowerCase().replace(/[^\p{Alphabetic}\p{N}]/gu, "");
 
+/**
+ * The part of a typed word that a row must have. "Divergence" then finds "diverges", and the name of a Java exception finds
+ * its error code and its plain words.
+ * @param {string} word In lower case.
+ */
+function stem(word) {
+  const exception = /(\w{4,})exception\W*$/.exec(word);
+  if (exception) return exception[1];
+  return /^(\p{Alphabetic}{5,}?)(ences?|ions?|ing|e[sd]?|s)?$/u.exec(word)?.[1] ?? word;
+}
+
 /** @param {HTMLFormElement} form */
 function enableFilters(form) {
   const rows = all("tbody tr").map((row) => ({
     row,
     home: /** @type {HTMLElement} */ (row.parentElement),
     text: `${row.dataset.words} ${row.textContent}`.toLowerCase(),
+    letters: nameKey(`${row.dataset.words} ${row.textContent}`),
     ranks: new Map(row.dataset.names?.split(" ").filter(Boolean).map((name) => [name.split(":")[0], Number(name.split(":")[1])])),
   }));
   const releases = all("[name=release] option").map((option) => option.textContent ?? "");
@@ -39,9 +51,11 @@ function enableFilters(form) {
     // An id can have any separator, but "Kafka 3.9" is a release.
     const query = search.toLowerCase().replace(/\b(kip|kafka|pr)[-_ ]*(\d+)(?![.\d])/g, "$1-$2");
     const words = query.split(/\s+/).filter(Boolean);
-    for (const { row, home, text, ranks } of rows) {
+    for (const { row, home, text, letters, ranks } of rows) {
+      /** @type {(word: string) => boolean} */
+      const has = (word) => (/exception\W*$/.test(word) ? letters : text).includes(stem(word)) || hasRelease(word, row, releases);
       const chosen = Object.entries(choices).every(([name, value]) => !value || row.dataset[name]?.split(" ").includes(String(value)));
-      row.hidden = !chosen || !(ranks.has(key) || words.every((word) => text.includes(word) || hasRelease(word, row, releases)));
+      row.hidden = !chosen || !(ranks.has(key) || words.every(has));
       home.append(row);
     }
     const shown = rows.filter(({ row }) => !row.hidden);
@@ -49,12 +63,12 @@ function enableFilters(form) {
     all("#named tbody")[0].append(...named.map(({ row }) => row));
     all("#named")[0].hidden = named.length === 0;
     for (const overview of all(".overview")) overview.hidden = shown.length < rows.length;
-    const runs = all("#plain p");
+    const runs = all("#plain p, .subject");
     for (const run of runs) {
-      const isFound = nameKey(all("a", run)[0].textContent ?? "") === key || words.every((word) => run.textContent?.toLowerCase().includes(word));
+      const isFound = nameKey(all("h2 :is(a, span), a", run)[0].textContent ?? "") === key || words.every((word) => run.textContent?.toLowerCase().includes(word));
       run.hidden = !isFound || Object.values(choices).some(Boolean);
     }
-    for (const section of all("#plain")) section.hidden = runs.every((run) => run.hidden);
+    for (const section of all("#plain")) section.hidden = all("p", section).every((run) => run.hidden);
     const isSearch = words.length > 0 || shown.every(({ row }) => row.closest("[data-folded]"));
     for (const group of all(".group")) {
       const count = all("tbody tr:not([hidden])", group).length;
@@ -152,6 +166,9 @@ function reveal(run, step, scrollsPage) {
   steps.scrollTop += distance({ top: pane.top + heading + margin, bottom: pane.bottom - margin }, [item]);
   if (verdict.matches(".broken")) {
     states.scrollTop += distance(states.getBoundingClientRect(), all(".frame.current :is(h2, .verdict, .culprit)", run).slice(0, 3));
+    // A long log scrolls sideways.
+    const culprit = all(".frame.current .cell.offending", run)[0]?.getBoundingClientRect();
+    if (culprit) states.scrollLeft += Math.max(0, culprit.right + 16 - states.getBoundingClientRect().right);
   }
   const view = { top: covered(all("#controls")[0]), bottom: innerHeight };
   if (scrollsPage !== "never") scrollBy(0, distance(view, scrollsPage === "for both" ? [item, verdict] : [item]));
@@ -160,16 +177,19 @@ function reveal(run, step, scrollsPage) {
 /** @param {HTMLElement} screen */
 function enableSteps(screen) {
   const [runs, problem] = [all(".run"), all("#problem")[0]];
-  const [last, opening] = [all("li", runs[0]).length - 1, Number(screen.dataset.opening)];
+  const opening = Number(screen.dataset.opening);
+  /** @type {(withFix: boolean) => number} The two designs of a review can take different numbers of steps. */
+  const lastOf = (withFix) => all("li", runs[Number(withFix)] ?? runs[0]).length - 1;
   let [step, isFixed] = [opening, false];
   /** @type {(step: number, isFixed: boolean) => string} */
-  const hash = (to, withFix) => `#step-${Math.max(0, Math.min(to, last))}${withFix && runs.length > 1 ? "-fixed" : ""}`;
+  const hash = (to, withFix) => `#step-${Math.max(0, Math.min(to, lastOf(withFix)))}${withFix && runs.length > 1 ? "-fixed" : ""}`;
   const isReadingDetails = () => all("#details")[0].getBoundingClientRect().top < innerHeight / 2;
 
   /** Takes the step from the address. Returns why this page does not have it. */
   const readAddress = () => {
     const match = /^#step-(\d+)(-fixed)?$/.exec(location.hash || hash(opening, false));
     if (!match) return `The address ends with ${location.hash}, which names no step.`;
+    const last = lastOf(Boolean(match[2]));
     [step, isFixed] = [Math.min(Number(match[1]), last), Boolean(match[2]) && runs.length > 1];
     if (Number(match[1]) > last) return `There is no step ${match[1]}, because this run ends with step ${last}.`;
     return match[2] && !isFixed ? "The address names the run with the fix, but this page has none." : "";
@@ -192,7 +212,8 @@ function enableSteps(screen) {
       // The other design's path ends before the first step that cannot happen in it.
       const later = explorer.slice(explorer.indexOf("#")).split("/").length - 3 - step;
       link.hidden = !explorer;
-      link.setAttribute("href", later > 0 ? `${explorer}?offset=${later}` : explorer);
+      const back = new URLSearchParams({ page: location.pathname.slice(1) + here });
+      link.setAttribute("href", explorer.replace("#", `?${back}#`) + (later > 0 ? `?offset=${later}` : ""));
     }
     for (const [id, target] of Object.entries(links)) document.getElementById(id)?.setAttribute("href", target);
     for (const link of all(".steps a, #as-is, #with-fix")) link.setAttribute("aria-current", String(link.getAttribute("href") === here));
@@ -219,7 +240,7 @@ function enableSteps(screen) {
     const key = event.key.toLowerCase();
     if (event.altKey || event.ctrlKey || event.metaKey || (event.shiftKey && key !== "f") || isReadingDetails()) return;
     /** @type {Record<string, string>} */
-    const targets = { arrowleft: hash(step - 1, isFixed), arrowright: hash(step + 1, isFixed), home: hash(0, isFixed), end: hash(last, isFixed), f: hash(step, !isFixed) };
+    const targets = { arrowleft: hash(step - 1, isFixed), arrowright: hash(step + 1, isFixed), home: hash(0, isFixed), end: hash(Infinity, isFixed), f: hash(step, !isFixed) };
     if (!(key in targets) || !problem.hidden) return;
     event.preventDefault();
     // Browsers limit these calls, and a key can be held down at the last step.

@@ -2,7 +2,7 @@
 // explorer, it also checks the address's path, and shows the search.
 "use strict";
 
-const { tag = "", start = "" } = document.currentScript?.dataset ?? {};
+const { tag = "", start = "", page = "" } = document.currentScript?.dataset ?? {};
 /** @type {any} The globals of Stateright's script, if this is its page. */
 const stateright = globalThis;
 const [IDLE_MS, SEARCHING_MS] = [2000, 500];
@@ -116,6 +116,12 @@ async function stepsOfAddress() {
 function enableExplorer(app) {
   const main = /** @type {HTMLElement} */ (document.querySelector("main"));
   stateright.request = request;
+  // Only a page of this server can be the way back.
+  const back = /^\w[\w.-]*\.html(#step-\d+(-fixed)?)?$/.exec(new URLSearchParams(location.search).get("page") ?? page);
+  if (back) {
+    const link = Object.assign(document.createElement("a"), { id: "page", href: `/${back[0]}`, textContent: "Back to the page" });
+    document.querySelector(".header-links-container")?.prepend(link, " ");
+  }
   /** @type {(step: any) => string} */
   stateright.violations = (step) => {
     const names = step.properties.filter((/** @type {any} */ one) => one.discoveryPath).map((/** @type {any} */ one) => one.name);
@@ -126,7 +132,8 @@ function enableExplorer(app) {
     /** @type {any[]} */
     const results = step.pathSteps().flatMap((/** @type {any} */ one) => one.properties);
     const names = new Set(results.filter((one) => one.discoveryPath).map((one) => one.name));
-    return names.size > 0 ? `⚠️ This path violates ${[...names].join(", ")}.` : "This path violates no property.";
+    const result = names.size > 0 ? `⚠️ This path violates ${[...names].join(", ")}.` : "This path violates no property.";
+    return step.nextSteps()?.length === 0 ? `${result} The bounds allow no further step.` : result;
   };
   for (const name of ["getProperty", "getPropertyForState"]) {
     const original = stateright[name];
@@ -150,7 +157,8 @@ function enableExplorer(app) {
     if (notified?.kind === "address") notify();
     app.farthestStep(found[0]);
     app.selectedStep(found[1]);
-    document.querySelector(".is-selected-state")?.scrollIntoView({ block: "nearest" });
+    // The first view shows the button and the status, unless the list of steps is all that fits.
+    if (own > 1 || innerWidth < 1000) document.querySelector(".is-selected-state")?.scrollIntoView({ block: "nearest" });
   };
 
   let shown = "";

@@ -49,6 +49,15 @@ impl<'a> Answer<'a> {
         }
     }
 
+    /// The word before its heading.
+    pub(super) fn word(&self) -> &'static str {
+        match self.run.judged.untested {
+            Some(_) => "ERROR",
+            None if self.run.passes() => "PASS",
+            None => "FAIL",
+        }
+    }
+
     /// What to run next, each after its label.
     pub(super) fn commands(&self) -> Vec<(&'static str, String)> {
         let run = self.run;

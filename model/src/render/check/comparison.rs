@@ -105,12 +105,18 @@ pub(super) fn table(runs: &[&Run]) -> String {
 
 /// A question with a rule, beside its baseline.
 pub(super) fn against(baseline: &Run, run: &Run) -> String {
-    let (mut totals, name) = (Totals::default(), design_in_words(baseline.job.config.as_ref().expect("it has keys")));
+    let name = design_in_words(baseline.job.config.as_ref().expect("it has keys"));
+    let rows = [vec![vec![String::new(), name, "with the change".to_owned()]], results(&[baseline, run])].concat();
+    format!("  {}\n{}", totals_against(baseline, run), grid::table(&rows))
+}
+
+/// The sentence above that table.
+pub(super) fn totals_against(baseline: &Run, run: &Run) -> String {
+    let mut totals = Totals::default();
     violated(&[baseline, run]).iter().for_each(|id| totals.add(baseline, run, id));
-    let rows =
-        [vec![vec![String::new(), name.clone(), "with the change".to_owned()]], results(&[baseline, run])].concat();
+    let name = design_in_words(baseline.job.config.as_ref().expect("it has keys"));
     let caveat = if baseline.unviolated.is_none() { ", whose search was cut short" } else { "" };
-    format!("  Against {name}{caveat}: {}.\n{}", totals.text(), grid::table(&rows))
+    format!("Against {name}{caveat}: {}.", totals.text())
 }
 
 pub(super) fn left_open(runs: &[&Run]) -> Vec<String> {

@@ -12,6 +12,7 @@ mod details;
 mod grid;
 pub(crate) mod markdown;
 mod overview;
+pub(crate) mod question;
 mod rejected;
 pub(crate) mod scope;
 pub(crate) mod summary;

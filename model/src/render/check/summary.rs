@@ -132,26 +132,29 @@ impl<'a> Summary<'a> {
 
     /// The line that ends every format on standard output. Its first word stands for the exit code.
     fn last_line(&self) -> String {
+        let word = ["PASS", "FAIL"].get(usize::from(self.outcome.conclusion().exit_code())).unwrap_or(&"ERROR");
+        format!("{word}  {}\n", self.conclusion())
+    }
+
+    /// The rest of that line.
+    pub(crate) fn conclusion(&self) -> String {
         let (report, code) = (&self.outcome.report, self.outcome.conclusion().exit_code());
         let cost = format!("{} states in {:.1} s", short(report.unique), report.seconds);
         let wrong = self.answers.iter().filter(|one| !one.run.passes()).count();
         let of_bugs = self.bugs.iter().filter_map(Compared::totals).reduce(|all, one| format!("{all}; {one}"));
         let is_only_bugs =
             self.answers.iter().all(|one| !one.run.job.is_asked || !self.is_alone(one) && self.many.is_empty());
-        let line = match (code, of_bugs.filter(|_| is_only_bugs && self.tables.is_empty())) {
-            (0, Some(totals)) => format!("PASS  {totals}"),
-            (0, None) => format!("PASS  All as expected: {cost}."),
-            (1, Some(totals)) => format!("FAIL  {totals}"),
-            (1, None) if wrong == 0 => format!("FAIL  The coverage differs from the matrix: {cost}."),
-            (1, None) => format!(
-                "FAIL  Unexpected results in {wrong} of {}: {cost}.",
-                overview::configurations(self.answers.len())
-            ),
-            (2, _) => format!("ERROR  Not all that you named was tested: {cost}."),
-            (3, _) => format!("ERROR  The matrix is stale: {cost}."),
-            _ => format!("ERROR  CUT SHORT: any violation is real, and the rest is undecided: {cost}."),
-        };
-        line + "\n"
+        match (code, of_bugs.filter(|_| is_only_bugs && self.tables.is_empty())) {
+            (0 | 1, Some(totals)) => totals,
+            (0, None) => format!("All as expected: {cost}."),
+            (1, None) if wrong == 0 => format!("The coverage differs from the matrix: {cost}."),
+            (1, None) => {
+                format!("Unexpected results in {wrong} of {}: {cost}.", overview::configurations(self.answers.len()))
+            }
+            (2, _) => format!("Not all that you named was tested: {cost}."),
+            (3, _) => format!("The matrix is stale: {cost}."),
+            _ => format!("CUT SHORT: any violation is real, and the rest is undecided: {cost}."),
+        }
     }
 
     fn next(&self) -> String {
@@ -210,12 +213,7 @@ impl<'a> Summary<'a> {
     /// One question's answer.
     pub(super) fn question(&self, answer: &Answer<'_>, verbose: bool) -> String {
         let Answer { run, heading, problems, violations, .. } = answer;
-        let word = match run.judged.untested {
-            Some(_) => "ERROR",
-            None if run.passes() => "PASS",
-            None => "FAIL",
-        };
-        let mut out = format!("{word}  {heading}\n");
+        let mut out = format!("{}  {heading}\n", answer.word());
         match &run.failed_assertion {
             Some(failed) => out += &failed.to_string(),
             // A command must stay on one line.
