@@ -22,13 +22,18 @@ INPUT_QUESTIONS="'my questions'" INPUT_HUNTS="fencing/kafka-4.4 --until $late_co
 grep -q "$late_commit" summary.md
 grep -q 'Model check' summary.md
 grep -rq no-zombie-commit out/gallery
+# Only a failure is saved and marked.
+[ ! -e "out/hunt-1/$late_commit.yaml" ] && ! grep -q '^::error' log || exit 1
 
-INPUT_HUNTS="fencing/kafka-4.4 --until $late_commit --fail-on new" expect 0
+INPUT_HUNTS="fencing/kafka-4.4 --until $late_commit --fail-on any --json own.json" expect 1
+grep -rq no-zombie-commit own.json out/gallery/index.html
 cp "out/hunt-1/$late_commit.yaml" 'my questions'
 INPUT_QUESTIONS="'my questions'" expect 1
 grep -q '<failure' out/check.xml
+grep -q "^::error .*file=my questions/$late_commit.yaml::no-zombie-commit" log
 grep -rq no-zombie-commit out/gallery
 INPUT_QUESTIONS="'my questions'" INPUT_HUNTS=no/such-design expect 2
+INPUT_QUESTIONS="'my questions'" INPUT_HUNTS=--no-such-flag expect 2
 
 # This question does not test its rule, because its bounds have no target change. Only a hunt finds the undone fix.
 printf 'configuration: fencing/kafka-4.4/general:commits=1\nrules: {KIP-1251: undone}\n' >undone.yaml
@@ -39,5 +44,6 @@ INPUT_QUESTIONS=undone.yaml INPUT_HUNT_EFFORT=1 expect 1
 grep -q 'lacks the fix of KIP-1251' summary.md
 grep -q 'this fixes 0 bugs and adds' summary.md
 grep -q 'more events' out/designs.xml
+grep -q '^::error .*file=undone.yaml::Against' log
 grep -rq owner-commit-accepted out/gallery
 echo "the action's script passes, fails and writes its gallery"

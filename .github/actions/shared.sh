@@ -29,8 +29,8 @@ install_program() (
 split_words() {
   local word
   words=()
+  xargs true <<<"$2" || { echo "::error::The input $1 has an unmatched quote."; exit 2; }
   while IFS= read -r -d '' word; do [ -z "$word" ] || words+=("$word"); done < <(xargs printf '%s\0' <<<"$2")
-  wait $! || { echo "::error::The input $1 has an unmatched quote."; exit 2; }
 }
 
 # quoted COMMAND...: a report quotes its inputs, whose lines the runner must not take for workflow commands.

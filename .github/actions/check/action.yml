@@ -1,5 +1,5 @@
 name: fencepost check
-description: Check question files and hunt for new violations, with JUnit reports, a job summary and a gallery of counterexamples.
+description: Check question files and hunt for new violations, with JUnit reports, a job summary, marks on the failing files, and web pages.
 inputs:
   questions:
     description: Question files, or folders of them, separated by white space. Quotes group words, and nothing is expanded.
@@ -7,8 +7,11 @@ inputs:
     description: Set this to also hunt each distinct design among the questions, for about this many CPU-seconds. A second hunt, with half that effort, adds the events that are otherwise off. The summary says what each design fixes and adds. Only a violation that it adds, or that has no known cause, fails the job.
   hunts:
     description: The arguments of one hunt per line, such as `replication/fixed --effort 20`. Only a violation that your change adds, or that has no known cause, fails the job.
+  time-limit:
+    description: The seconds after which the check of the questions is cut short, which fails the job. A hunt has a limit of its own.
+    default: "1800"
   out:
-    description: The folder for the reports, the question files that the hunts save, and the gallery.
+    description: The folder for the reports, their web pages, and a question file for each cause that fails a hunt.
     default: fencepost-results
   artifact:
     description: The name under which that folder is uploaded, also if the job fails. Set it to '' to upload nothing. Give each use in a workflow run its own name, because only the first upload under a name is kept. In a matrix of jobs, each job after the first adds its index to the default name.
@@ -52,6 +55,7 @@ runs:
         INPUT_QUESTIONS: ${{ inputs.questions }}
         INPUT_HUNT_EFFORT: ${{ inputs.hunt-effort }}
         INPUT_HUNTS: ${{ inputs.hunts }}
+        INPUT_TIME_LIMIT: ${{ inputs.time-limit }}
         INPUT_OUT: ${{ inputs.out }}
         INPUT_PROGRAM: ${{ inputs.program }}
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}

@@ -5,9 +5,10 @@ set -euo pipefail
 source "$(dirname "$0")/../shared.sh"
 
 split_words questions "${INPUT_QUESTIONS:-}"
-questions=("${words[@]/#/--config=}")
-mapfile -t hunts < <(grep '[^[:space:]]' <<<"${INPUT_HUNTS:-}")
-if [ "${#questions[@]}" = 0 ] && [ "${#hunts[@]}" = 0 ]; then
+questions=()
+for word in ${words[@]+"${words[@]}"}; do questions+=("--config=$word"); done
+hunts=$(grep '[^[:space:]]' <<<"${INPUT_HUNTS:-}" || true)
+if [ "${#questions[@]}" = 0 ] && [ -z "$hunts" ]; then
   echo "::error::Set at least one of the inputs questions and hunts."
   exit 2
 fi
@@ -17,43 +18,40 @@ if [ "${#questions[@]}" = 0 ] && [ -n "${INPUT_HUNT_EFFORT:-}" ]; then
 fi
 program=${INPUT_PROGRAM:-$(install_program model)}
 out=${INPUT_OUT:?}
-codes=()
-with_costs=()
+reports=()
+status=0
 
-# report NAME ARGUMENT...: a failure does not stop the later commands.
+# report NAME ARGUMENT...: a failure does not stop the later commands, because the report has it.
 report() {
-  local files=("--junit=$out/$1.xml" "--markdown=$out/$1.md") json=$out/$1.json
-  [[ " $* " =~ \ --(json|report)[\ =] ]] || files+=("--json=$json")
-  quoted "$program" "${@:2}" "${files[@]}" || codes+=($?)
-  # A cost has no question file, so its page comes from the report.
-  ! grep -qs '"cost": {' "$json" || with_costs+=("$json")
-  [ ! -f "$out/$1.md" ] || cat "$out/$1.md" >>"$GITHUB_STEP_SUMMARY"
+  local name=$out/$1 json='' previous='' word
+  shift
+  for word; do
+    [[ "$previous=$word" =~ ^--(json|report)=(.+) || $word =~ ^--(json|report)=(.+) ]] && json=${BASH_REMATCH[2]}
+    previous=$word
+  done
+  [ -n "$json" ] || { json=$name.json && set -- "$@" "--json=$json"; }
+  quoted "$program" "$@" "--junit=$name.xml" "--markdown=$name.md" || status=$?
+  # Only a rejected command line leaves no report.
+  if [ -f "$json" ]; then reports+=("$json"); else rejected=$status; fi
+  [ ! -f "$name.md" ] || cat "$name.md" >>"$GITHUB_STEP_SUMMARY"
 }
 
-# add_saved FOLDER: the gallery also gets the question files that a hunt has saved.
-add_saved() {
-  [ -z "$(find "$1" -name '*.yaml' -print -quit 2>/dev/null)" ] || questions+=("--config=$1")
-}
+# hunt NAME ARGUMENT...
+hunt() { report "$1" hunt --fail-on=new "${@:2}" "--save=$out/$1" --only-failing; }
 
-[ "${#questions[@]}" = 0 ] || report check check --format=summary "${questions[@]}"
-if [ -n "${INPUT_HUNT_EFFORT:-}" ]; then
-  report designs hunt "${questions[@]}" "--effort=$INPUT_HUNT_EFFORT" --more-events --fail-on=new "--save=$out/designs"
-  add_saved "$out/designs"
-fi
-for number in "${!hunts[@]}"; do
-  split_words hunts "${hunts[number]}"
-  saved=$out/hunt-$((number + 1))
-  [[ " ${words[*]}" == *" --fail-on"[\ =]* ]] || words+=(--fail-on=new)
-  report "${saved##*/}" hunt "${words[@]}" "--save=$saved"
-  add_saved "$saved"
-done
-questions+=("${with_costs[@]}")
-if [ "${#questions[@]}" != 0 ]; then
-  quoted "$program" gallery "${questions[@]}" "--out=$out/gallery" || echo "::warning::The gallery is missing or incomplete."
-fi
+[ "${#questions[@]}" = 0 ] || report check check --format=summary "--time-limit=${INPUT_TIME_LIMIT:-1800}" "${questions[@]}"
+[ -z "${INPUT_HUNT_EFFORT:-}" ] || hunt designs "${questions[@]}" "--effort=$INPUT_HUNT_EFFORT" --more-events
+number=0
+while IFS= read -r line && [ -n "$line" ]; do
+  split_words hunts "$line"
+  hunt "hunt-$((++number))" ${words[@]+"${words[@]}"}
+done <<<"$hunts"
 
-# Of several exit codes, fencepost returns the first of 2, 4, 3 and 1. Any other code comes from a crash.
-status=${codes[0]:-0}
-for code in 1 3 4 2; do [[ " ${codes[*]} " != *" $code "* ]] || status=$code; done
+if [ "${#reports[@]}" != 0 ]; then
+  rm -f "$out/gallery/annotations.txt"
+  quoted "$program" gallery "--out=$out/gallery" --annotations --strict -- "${reports[@]}" || status=$?
+  [ ! -f "$out/gallery/annotations.txt" ] || cat "$out/gallery/annotations.txt"
+fi
+status=${rejected:-$status}
 echo "exit-code=$status" >>"$GITHUB_OUTPUT"
 exit "$status"
