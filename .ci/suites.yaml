@@ -442,6 +442,12 @@ targets:
     needs: [java, go, node, programs]
     run: conformance/clients/rebalances.py --check '{}'
     bless: conformance/clients/rebalances.py '{}'
+  planted-mistakes:
+    guards: The default `test` passes three independent implementations, and catches each harmful mistake in them.
+    inputs: [conformance/mistakes, conformance/src/judges, conformance/src/replay]
+    each: [1, 2, 3]
+    needs: [programs]
+    run: conformance/mistakes/measure.py conformance/mistakes/round-{}.toml
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
     inputs: [SERVE]

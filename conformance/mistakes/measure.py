@@ -2,8 +2,7 @@
 """Plant each mistake of a round in its implementation, and count those that the default `test` catches.
 
 A run with fewer seeds plays a part of the default run, so each mistake gets those first. The script fails if a right
-implementation does not pass, or if the mistakes that pass are not those under `missed` and `harmless` in the round's
-file.
+implementation does not pass, or if the mistakes that pass are not those under `harmless` in the round's file.
 """
 
 import argparse
@@ -47,7 +46,7 @@ def main() -> None:
     parser.add_argument("--only", metavar="TEXT", default="", help="only the mistakes whose name has this text")
     arguments = parser.parse_args()
     lists = tomllib.loads(arguments.round.read_text(encoding="utf-8"))
-    harmless, missed = lists.get("harmless", {}), lists.get("missed", {})
+    harmless = lists.get("harmless", {})
     caught, harmful, surprises = 0, 0, []
     for name in arguments.implementations or IMPLEMENTATIONS:
         code = (HERE / f"{name}.py").read_text(encoding="utf-8")
@@ -62,7 +61,7 @@ def main() -> None:
             print(f"{'caught' if failure else 'PASSED'}  {name}: {mistake}. {failure or ''}", flush=True)
             caught += failure is not None
             harmful += mistake not in harmless
-            if (failure is None) != (mistake in harmless or mistake in missed):
+            if (failure is None) != (mistake in harmless):
                 surprises.append(mistake)
     print(f"Caught {caught} of {harmful} mistakes that can harm a client.")
     if surprises:

@@ -49,6 +49,14 @@ fn early_records() -> Vec<Step> {
     start(overtaken.into_iter().chain([Step::elect(A), Step::CatchUp(B), Step::CatchUp(C)]))
 }
 
+/// The records of a former leader reach B after its restart, when it does not know the current epoch yet.
+fn records_before_metadata() -> Vec<Step> {
+    let election = Step::Elect { leader: C, without: [A].into(), late: false };
+    let stale_write = Step::Write { at: Some(A), records: 1 };
+    let stale = Step::Exchange { follower: B, with: Some(A), delay: None, duplicate: false };
+    start([election, stale_write, WRITE, Step::CatchUp(B), Step::Crash(B), stale])
+}
+
 /// The scenarios from the texts of KIP-101, KIP-279 and KIP-320, by name.
 pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<Step>)> {
     use Step::{CatchUp, Crash, Learn, PowerLoss, Restart};
@@ -79,6 +87,7 @@ pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<St
     if features.contains(&Feature::Restart) {
         all.push(("kip-101-crash", [acknowledged(), vec![Crash(B), elect(B), CatchUp(A)]].concat()));
         all.push(("kip-101-restart", [acknowledged(), vec![Restart(B), elect(B), CatchUp(A)]].concat()));
+        all.push(("kip-320-records-before-metadata", records_before_metadata()));
     }
     if features.contains(&Feature::Restart) && features.contains(&Feature::PowerLoss) {
         let loss = PowerLoss { replica: B, loses: 1 };
