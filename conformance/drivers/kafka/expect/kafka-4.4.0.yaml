@@ -671,46 +671,14 @@
   step: '6'
   message: 'state of B: expected leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 1, ISR {A, B}, remote ends {A: -1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, future replica empty, its high watermark 0, got leads epoch 2, partition epoch 2, log 0:r0/e0, high watermark 1, ISR {A, B}, remote ends {A: 1}, epochs {e0 from 0, e2 from 1}, fetcher not failed, future replica empty, its high watermark 0'
   reason: A leader that skipped an epoch keeps its follower positions (docs/findings/lost-ack.md).
-- trace: replication/controller/model/finding/changed-reassignment-twin
-  step: '3'
-  message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 2, replicas [A, D, B, C], adding {C, D}, removing {B, C}, got A leads epoch 0, ISR {A, B}, partition epoch 2, replicas [A, D, B, C], adding {D}, removing {B, C}'
-  reason: Kafka lacks our fix (docs/findings/changed-reassignment.md)
-- trace: replication/controller/model/finding/deleted-replica-elected-twin
-  step: '6'
-  message: 'answer: expected D leads epoch 1, ISR {D}, ELR {B}, partition epoch 5, replicas [A, B, C, D], adding {A}, removing {D}, fenced {B, C}, got D leads epoch 1, ISR {D}, ELR {A, B}, partition epoch 5, replicas [A, B, C, D], adding {A}, removing {D}, fenced {B, C}'
-  reason: Kafka lacks our fix (docs/findings/deleted-replica-elected.md)
 - trace: replication/controller/model/finding/deleted-topic-blocks-heartbeat-twin
   step: '7'
-  message: 'answer: expected no partition, fenced {A, B, C}, got error UNKNOWN_SERVER_ERROR'
+  message: 'answer: expected no partition, fenced {B, C}, got error UNKNOWN_SERVER_ERROR'
   reason: Kafka lacks our fix (docs/findings/deleted-topic-blocks-heartbeat.md)
 - trace: replication/controller/model/finding/deleted-topic-blocks-registration-twin
   step: '7'
   message: 'answer: expected no partition, fenced {B, C}, got error UNKNOWN_SERVER_ERROR'
   reason: Kafka lacks our fix (docs/findings/deleted-topic-blocks-registration.md)
-- trace: replication/controller/model/finding/dropped-disk-elected-twin
-  step: '6'
-  message: 'answer: expected (nobody) leads epoch 2, ISR {}, ELR {A}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1, got (nobody) leads epoch 2, ISR {}, ELR {A, B}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1'
-  reason: Kafka lacks our fix (docs/findings/dropped-disk-elected.md)
-- trace: replication/controller/model/finding/elr-outlives-the-feature-twin
-  step: '7'
-  message: 'answer: expected A leads epoch 0, ISR {A}, ELR {B}, partition epoch 3, replicas [A, B, C], fenced {C}, got A leads epoch 0, ISR {A}, ELR {B}, partition epoch 2, replicas [A, B, C], fenced {C}'
-  reason: Kafka lacks our fix (docs/findings/minimum-raised.md)
-- trace: replication/controller/model/finding/failed-disk-elected-twin
-  step: '6'
-  message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A, B}, partition epoch 3, last known leader A, replicas [A, B, C], fenced {A, B, C}, got A leads epoch 2, ISR {A}, ELR {B}, partition epoch 4, replicas [A, B, C], fenced {B, C}'
-  reason: Kafka lacks our fix (docs/findings/failed-disk-elected.md)
-- trace: replication/controller/model/finding/minimum-change-strands-partition-twin
-  step: '9'
-  message: 'answer: expected (nobody) leads epoch 1, ISR {}, ELR {A}, partition epoch 5, replicas [A, B, C], fenced {A, B}, got (nobody) leads epoch 1, ISR {}, partition epoch 4, replicas [A, B, C], fenced {A, B}'
-  reason: Kafka lacks our fix (docs/findings/minimum-change-strands-partition.md)
-- trace: replication/controller/model/finding/minimum-raised-twin
-  step: '2'
-  message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 1, replicas [A, B], got A leads epoch 0, ISR {A, B}, partition epoch 0, replicas [A, B]'
-  reason: Kafka lacks our fix (docs/findings/minimum-raised.md)
-- trace: replication/controller/model/mutant/partition-epoch-ignored-twin
-  step: '2'
-  message: 'answer: expected A leads epoch 0, ISR {A, B}, partition epoch 1, replicas [A, B], got A leads epoch 0, ISR {A, B}, partition epoch 0, replicas [A, B]'
-  reason: Kafka lacks our fix (docs/findings/minimum-raised.md)
 - trace: replication/gaps/cleaner/header-copied
   step: '9'
   message: 'state of A: expected leads epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, ISR {A}, remote ends {B: 1}, epochs {e0 from 0, e1 from 1}, fetcher not failed, got leads epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, ISR {A}, remote ends {B: 2}, epochs {e0 from 0, e1 from 1}, fetcher not failed; state of B: expected follows epoch 1, log empty, log start 0, log end 2, high watermark 2, epochs {e1 from 0}, fetcher not failed, got follows epoch 1, log 3:x3e1/e1, log start 0, log end 4, high watermark 4, epochs {e1 from 2}, fetcher not failed'
@@ -743,12 +711,6 @@
   step: '11'
   message: 'state of A: expected leads epoch 2, log 1:x1e0/e0 2:x2e1/e1, log start 1, log end 3, high watermark 1, ISR {A, B, C}, remote ends {B: -1, C: -1}, epochs {e0 from 1, e1 from 2, e2 from 3}, fetcher not failed, got leads epoch 2, log 1:x1e0/e0 2:x2e1/e1, log start 1, log end 3, high watermark 0, ISR {A, B, C}, remote ends {B: -1, C: -1}, epochs {e0 from 1, e1 from 2, e2 from 3}, fetcher not failed'
   reason: Kafka lacks our fix (docs/findings/watermark-below-log-start.md)
-- trace: replication/controller/model/finding/offline-replica-joins-twin
-  step: '5'
-  message: 'answer: expected error INELIGIBLE_REPLICA, got error NEW_LEADER_ELECTED'
-  harms:
-    the result of control is wrong: 5=dccc6153
-  reason: Kafka lacks our fix (docs/findings/offline-replica-joins.md)
 - trace: replication/tiering/finding-bootstrap-drops-producers-repaired
   step: '1'
   message: 'tiered storage of B: expected log end 1, epochs {e0 from 0}, producers {1 at sequence 0}, open transactions {1 from 0}, got log end 1, epochs {e0 from 0}, producers {}, open transactions {}'
@@ -877,8 +839,90 @@
   step: '2'
   message: 'tiered storage of B: expected log start 0, remote segments [0..1 copied, 2..3 copied], got log start 2, remote segments [2..3 copied]'
   reason: Kafka lacks our fix (docs/findings/counted-in-both-tiers.md)
+- trace: fencing/static/other-instance-id-is-refused
+  step: '1'
+  message: 'answer: expected error INVALID_REQUEST, got epoch 2, assigned t-0 t-1'
+  reason: Kafka refuses this join only since the candidate of 4.4.1 (PR 23542).
+- target:
+    protocols:
+    - compaction
+    - consumer
+    - fencing
+    - replication
+    kinds:
+    - function
+    - state
+    - wire
+    features:
+    - assignment_epochs
+    - assignment_interval
+    - bytes
+    - checkpoint_damage
+    - checkpoint_on_demand
+    - classic_groups
+    - classic_members
+    - cluster
+    - consumer_clock
+    - controller
+    - controller_checks
+    - controller_events
+    - controller_requests
+    - convergence
+    - crash_in_swap
+    - damaged_files
+    - early_lag_check
+    - followers
+    - future_replica
+    - group_clock
+    - group_downgrade
+    - group_upgrade
+    - high_watermarks
+    - isolated_look_up
+    - join_options
+    - lagging_high_watermark
+    - leader_epochs
+    - log_gaps
+    - log_limits
+    - logs
+    - marker_epochs
+    - max_message_bytes
+    - max_size
+    - max_timestamp_look_up
+    - mixed_versions
+    - network
+    - offsets_retention
+    - old_message_formats
+    - padded_records
+    - power_loss
+    - producer_expiration
+    - reassignments
+    - recovery_state
+    - request_timeouts
+    - restart
+    - rounds_in_steps
+    - segment_deletion
+    - static_members
+    - surviving_writes
+    - targets
+    - tiered_storage
+    - time_look_up
+    - timers
+    - topics_change
+    - transaction_verification
+    - transactional_logs
+    - transactions
+    - truncation_effects
+    - varied_records
+    - waiting_fetches
+    skipped:
+    - detect_truncation
+    - divergence
+    - fail_over
+    - offset_for_leader_epoch_version
+    - reset
+    - reset_target
 - pinned:
-    count: 3188
+    count: 3190
     subjects_shown: true
     compared:
     - compaction/*
@@ -983,7 +1027,7 @@
       503adb03 50410f76 5041470c 504927ec 50513e0a 5065cfa1 506e6f32 5070a07f 5070a7db 5082bea3 50899da3 50b5b6b6 50e4ddc8 50e53bb0 511f9c10 512c8215 5138950c 513a9331 5156c8c0 516f3c41 517d966f 518b8f09 51a0cf16 51be482a 51c8868e 51cf745e 51d28a6b 51da8a22 51eefe99 5210e692 5214dfad 52289357 522cb346 524b4fcb 524c9737 5272a726 527503d1 5287e8ab 52884c81 528a1425 528c0ab6 5297547d 52b19934 52d1b0a2 52e648b2 531c6ee9 53339c60 53344f8c 53369fb5 533efaf1 5340eec8 5354d5cc 53680dea 5375a7b0 537ad5bd 537bd7fd 5381c447 53a79e50 53aa4e7c 53ef1513
       541ff077 542aaa32 5454d919 54571f40 54761ab7 5485c19a 549ad5aa 54a19d59 54cca2b4 54e25452 550791ff 552e21d3 556ecfc3 558756bb 5598477f 55d6a864 55dbe906 55de69b3 55f368e5 560e0316 561578ed 561a78c4 56234685 56450028 566624b5 567da6b8 568a324a 56cf1301 56da5ae2 56dc6f07 56e795ff 56fdca22 5713dbc2 575d77cf 57717260 5786020d 57a4e80a 57b5b445 57cf9f3c 57cfaea2 57efcd61 57ffb868
       5817db7b 5829ff19 5836bf5a 5848f619 5878fe7d 587fa353 58a02b7a 58f6b7b8 5901d367 59054371 5927bc92 592d636c 594a7266 595f9c03 59602246 596a5f5e 596d91e1 5996aac7 5996cd9f 5998e8d6 599eda4a 59a0ccdd 59ab49a3 59b1995f 59c5befe 59c6c9ce 59cd6193 59ee713d 59efae0f 5a01765a 5a1ab9a1 5a30c153 5a32d549 5a734f72 5a73f1c4 5a7b80bb 5a86c48b 5aab770b 5acfd16f 5ad0654f 5ad10150 5ad62c31 5ad81d7b 5af12840 5b22de29 5b2fcc72 5b3c605f 5b3f299f 5b7034b7 5b8385d9 5ba78c5b 5bb647f7 5bca7410 5bca9dfc 5bdcf725 5bf05600
-      5c039fbb 5c06e947 5c0c9622 5c2f56d4 5c76fa45 5c8b5996 5ca06015 5cc0c52d 5cd90139 5d060699 5d07e76e 5d0cf136 5d2d0cee 5d344f89 5d49b5ef 5d5507c6 5d61276a 5da98135 5da9bd53 5ddff93d 5deca9a5 5defbdb8 5df571b6 5df78d66 5dff52fc 5e30c4ca 5e50fadc 5e546cf6 5e5490e0 5e64dec5 5e65c0de 5e6ab9c4 5e800256 5e956949 5eb51829 5ebf4727 5ed7c5a5 5eeb676e 5ef008f5 5ef800b8 5f204780 5f218ecb 5f37c99b 5f8ffc4a 5f9f3229 5fa2fcb1 5fb0463d 5ffd4cbb
+      5c039fbb 5c06e947 5c0c9622 5c198f52 5c2f56d4 5c76fa45 5c8b5996 5ca06015 5cc0c52d 5cd90139 5d060699 5d07e76e 5d0cf136 5d2d0cee 5d344f89 5d49b5ef 5d5507c6 5d61276a 5da98135 5da9bd53 5ddff93d 5deca9a5 5defbdb8 5df571b6 5df78d66 5dff52fc 5e30c4ca 5e50fadc 5e546cf6 5e5490e0 5e64dec5 5e65c0de 5e6ab9c4 5e800256 5e956949 5eb51829 5ebf4727 5ed7c5a5 5eeb676e 5ef008f5 5ef800b8 5f204780 5f218ecb 5f37c99b 5f5f7273 5f8ffc4a 5f9f3229 5fa2fcb1 5fb0463d 5ffd4cbb
       603a6b86 6040dac5 6054089d 6068e4d1 6085057d 60925255 60995359 60c2460e 60dd1c90 60e5f516 60eeeab0 60f4ab7a 6107dd37 61162fdb 61241100 614ac90c 615e79e4 619133fd 6193fb40 619bc2ca 61c65556 61d541c0 61d69c6f 61e1cc46 61f519f8 6218ab22 622af65a 623a282e 624f755e 626a7808 62982419 629ad83d 629f6da3 629f8d5f 62cd8a46 62ede19a 62fe3f94 6304d0a8 632f2753 633364d1 63470af8 635e4014 6372c06c 638b3344 63beead1 63ce3fdf 63d06452 63e51670 63ec3d53 63ec3ee4 63f2bc9b
       64097d6c 640c5c04 64281717 64286b3b 644cb77c 64680409 648164f8 64beeeb9 64ce11ef 64d4bca9 64d5b631 64ed1449 64f91c2f 64fd54d3 651996ae 6525c104 652d9222 65311446 6564e9cb 6565da73 65671b8a 65683b0d 6569174d 656e5d5c 6579b42f 65b1cf06 65c76162 65e935b2 65fca7a5 66154557 66159e8e 6615e3ff 661f6664 6621f42f 662961c4 66370dfb 66567469 665943d8 667237b9 66807aae 66b064f4 66bf145d 66ea2f9c 67001630 670db5dc 671716f3 67cbfcf1 67d2c723 67d5d6b2
       68243bb0 682ef873 6844f8f8 684cf201 68644a6c 688a5a04 68d671dc 68dae010 68db3fdf 68e8fdd5 68eae855 69014572 69195ed0 691e736d 692efc9e 693018ae 69310d11 694f7c10 695a097d 696513d8 6a137ef8 6a34b375 6a54e0b4 6a69d8ba 6a69f938 6a714389 6ab14d8b 6ab4ab81 6acf6d36 6ae3180d 6af18b2e 6afa7a57 6b085438 6b15da65 6b4b867e 6b5ae475 6b7d346b 6b830b0c 6b888aec 6b8df717 6b93e6ea 6ba4a62f 6bb0c54a 6bcf19db 6be4bc6b 6bf25cf7 6bf2f4fe
