@@ -161,7 +161,11 @@ def exported_bugs(release: str, old: Path, model: Path, conformance: Path) -> No
     run(old, model, "check", "model/stories")
     shutil.unpack_archive(HERE / release / "exported.tar.xz", folder := old / "exported")
     bugs = [twin.name.removesuffix("-twin.yaml") for twin in sorted(folder.glob("*/bugs/*-twin.yaml"))]
-    run(old, model, "export", *bugs, f"--directory={folder}", "--check")
+    report = run(old, model, "export", *bugs, f"--directory={folder}", "--check", codes=(0, 1))
+    differing = re.findall(r"/exported/(.+)\.yaml: it differs", report)
+    if len(differing) != len(re.findall(r"\.yaml: ", report)):
+        sys.exit(report)
+    require_corrected(release, {(name, "") for name in differing}, "these exported traces changed")
     require_passes(release, old, conformance, folder)
     for bug in "KIP-1251", "KAFKA-7747", "stale-abort-entry", "lost-ack":
         [twin] = folder.glob(f"*/bugs/{bug.lower()}-twin.yaml")
