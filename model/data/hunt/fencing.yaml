@@ -26,6 +26,7 @@ faults:
   offset fetches: [fetches=1, fetches=2]
   session timeouts: [sessions=1, sessions=2]
   coordinator fail-overs: [fail_overs=1, "fail_overs=1:surviving_writes=true", "fail_overs=2:surviving_writes=true"]
+  failed writes: ["fail_overs=1:failed_writes=true"]
   heartbeat timeouts: [give_ups=1, give_ups=2]
   transactions: [transactions=1, transactions=2]
   subscription changes: ["other_partitions=1:subscriptions=1", "other_partitions=1:subscriptions=2"]

@@ -187,11 +187,23 @@ impl Broker {
     pub(crate) fn expire_session(&mut self, setting: &Setting, slot: u8, labels: &mut Labels) {
         self.now.expire_session(setting, &rules_of(setting, &self.now), slot, labels);
         self.now.sessions += 1;
+        self.note_timeout(setting);
     }
 
     pub(crate) fn expire_rebalance(&mut self, setting: &Setting, slot: u8, labels: &mut Labels) {
         self.now.expire_rebalance(setting, &rules_of(setting, &self.now), slot, labels);
         self.now.rebalances += 1;
+        self.note_timeout(setting);
+    }
+
+    fn note_timeout(&mut self, setting: &Setting) {
+        if let Some(held) = &mut self.held {
+            held.has_timeout = setting.bounds.failed_writes && held.lags(&self.now);
+        }
+    }
+
+    pub(crate) fn finish_run(&mut self, setting: &Setting, labels: &mut Labels) {
+        self.now.finish_run(setting, &rules_of(setting, &self.now), labels);
     }
 
     pub(crate) fn expire_interval(&mut self, labels: &mut Labels) {
@@ -219,6 +231,13 @@ impl Broker {
             held.replicated = self.now.persisted();
         }
         self.fail_over(setting, other, effect);
+    }
+
+    /// The waiting requests get `NOT_COORDINATOR`, as after a storage error. Clients treat the other errors of a write alike.
+    pub(crate) fn fail_write(&mut self, setting: &Setting, effect: &mut Effect) {
+        let Some(held) = &mut self.held else { return };
+        effect.sends.extend(held.answers.iter().map(|(dst, answer)| (*dst, failed(*answer))));
+        self.now.revert(&rules_of(setting, &self.now), held);
     }
 
     pub(crate) fn has_waiting_responses(&self) -> bool {

@@ -7,6 +7,7 @@
 //! The high watermark advances to the log end offset in one step, because a partial advance is like an advance before the
 //! later writes. In a fail-over, waiting requests fail with `NOT_COORDINATOR`. The new coordinator loads the state at the
 //! high watermark, or with the bound `surviving_writes` also the latest one. The model lacks the states in between.
+//! With the bound `failed_writes`, the same coordinator can also go back to the state at the high watermark.
 
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
@@ -14,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
 use super::Setting;
-use super::coordinator::{AWAY, Coordinator, Phase};
+use super::coordinator::{AWAY, Coordinator, Phase, Run};
 use super::labels::{Label, Labels};
 use super::message::Msg;
 use super::mutant::Mutant;
@@ -30,13 +31,16 @@ pub struct Held {
     pub replicated: Coordinator,
     /// The waiting responses in order, each with the index of its recipient.
     pub answers: SmallVec<(u8, Msg), 4>,
+    /// With `failed_writes`: true if a timeout has written one of the later records. Kafka repeats such a write until it
+    /// succeeds, so the model does not let it fail.
+    pub has_timeout: bool,
 }
 
 impl Held {
     /// Starts with all of `coordinator` replicated and no waiting responses.
     #[must_use]
     pub fn new(coordinator: &Coordinator) -> Self {
-        Self { replicated: coordinator.persisted(), answers: SmallVec::new() }
+        Self { replicated: coordinator.persisted(), answers: SmallVec::new(), has_timeout: false }
     }
 
     /// True if there are records above the high watermark.
@@ -67,8 +71,9 @@ impl Held {
 #[must_use]
 pub fn after_fail_over(own: FencingRules, next: FencingRules) -> FencingRules {
     let FencingRules { client, heartbeat_fields, revocation_sent, current_epoch, static_leave, .. } = own;
-    let FencingRules { epoch_zero_rejoins, full_group_takes_successor, empty_group_catches_up, .. } =
-        if own.release == next.release { own } else { next };
+    let patched = if own.release == next.release { own } else { next };
+    let FencingRules { epoch_zero_rejoins, full_group_takes_successor, empty_group_catches_up, .. } = patched;
+    let FencingRules { assignor_offload, revert_restarts_timers, .. } = patched;
     FencingRules {
         client,
         heartbeat_fields,
@@ -78,6 +83,8 @@ pub fn after_fail_over(own: FencingRules, next: FencingRules) -> FencingRules {
         epoch_zero_rejoins,
         full_group_takes_successor,
         empty_group_catches_up,
+        assignor_offload,
+        revert_restarts_timers,
         ..next
     }
 }
@@ -112,6 +119,7 @@ impl Coordinator {
         Self {
             script: Self::empty().script,
             script_version: 0,
+            run: Run::NONE,
             other: false,
             sessions: 0,
             rebalances: 0,
@@ -124,6 +132,31 @@ impl Coordinator {
     pub fn replicate(&mut self, held: &mut Held, labels: &mut Labels) {
         labels.mark(Label::Replicated);
         held.replicated = self.persisted();
+        held.has_timeout = false;
+    }
+
+    /// Reverts the writes above the high watermark, because their append has failed. The timers and the assignor's run are
+    /// not part of the reverted state, so a restored member has lost its timers (KAFKA-21279).
+    pub fn revert(&mut self, rules: &FencingRules, held: &mut Held) {
+        let before = *self;
+        *self = Self {
+            script: before.script,
+            script_version: before.script_version,
+            run: before.run,
+            other: before.other,
+            sessions: before.sessions,
+            rebalances: before.rebalances,
+            fail_overs: before.fail_overs + 1,
+            ..held.replicated
+        };
+        for (member, timers) in self.members.iter_mut().zip(before.members).filter(|(member, _)| member.exists()) {
+            // Replacing a static member does not cancel its session timer.
+            let was_replaced = member.epoch == AWAY && before.static_member(member.instance).is_some();
+            member.timed = timers.timed || was_replaced || rules.revert_restarts_timers;
+            // The member's next heartbeat comes before its rebalance timeout.
+            (member.armed, member.heard) = (timers.armed, false);
+        }
+        *held = Held::new(self);
     }
 
     /// Fails over to another broker, which runs the second release if `other` is true. The environment carries over.
@@ -159,8 +192,7 @@ impl Coordinator {
         if setting.bugs.has(Mutant::LoadForgets) {
             self.committed = [0; MAX_PARTITIONS];
         }
-        held.replicated = self.persisted();
-        held.answers.clear();
+        *held = Held::new(self);
     }
 
     /// Finishes a load: fills in missing assignment epochs and restarts the timers.

@@ -3,6 +3,8 @@
 //! The consumers join in reverse order, and the target gives every partition to the first consumer. The others then
 //! send heartbeats until all members have the same epoch. The member that creates the group gets epoch 1.
 
+use fencepost_fixtures::variants::FencingRules;
+
 use super::Setting;
 use super::actors::{MAX_CONSUMERS, Start, instance_of};
 use super::assignor::Assignor;
@@ -69,8 +71,10 @@ fn apply(setting: &Setting, coordinator: &mut Coordinator, step: SetupStep) {
             instance: instance_of(setting, slot),
         },
     };
+    // The initial group is at rest, so no run of the assignor is left.
+    let rules = FencingRules { assignor_offload: false, ..setting.rules };
     // Ignore the result: every variant accepts the heartbeats that build the initial group, and a test checks that.
-    let _ = coordinator.heartbeat(setting, &setting.rules, &request, &mut labels);
+    let _ = coordinator.heartbeat(setting, &rules, &request, &mut labels);
 }
 
 /// Returns the initial states of the coordinator, the consumers and the assignor.

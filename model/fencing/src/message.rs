@@ -200,4 +200,8 @@ pub enum Timer {
         /// True if the new coordinator runs the release in [`super::bounds::Bounds::other`].
         other: bool,
     },
+    /// The append of the coordinator's latest records fails, so it reverts them.
+    FailWrite,
+    /// The assignor that runs in the background finishes, and the coordinator installs its result.
+    Install,
 }

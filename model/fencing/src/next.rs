@@ -30,7 +30,7 @@ steps! {
     others: Timer::Heartbeat | Timer::Reconcile | Timer::Commit(_) | Timer::GiveUp | Timer::Leave(_) | Timer::Return
         | Timer::Crash | Timer::Restart | Timer::Subscribe(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::End { .. }
         | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate | Timer::FailOver { .. } | Timer::FailOverWithLog { .. }
-        | Timer::GiveUpCommit | Timer::Retry,
+        | Timer::FailWrite | Timer::Install | Timer::GiveUpCommit | Timer::Retry,
 }
 
 steps! {
@@ -98,7 +98,7 @@ steps! {
         Retry if member && client.refused && client.may_retry(setting) => Some(client.retry());
     }
     others: Timer::Move(_) | Timer::End { .. } | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate
-        | Timer::FailOver { .. } | Timer::FailOverWithLog { .. },
+        | Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite | Timer::Install,
 }
 
 /// The coordinator receives a request. Returns its response, if it has one, and true if it has rejected the request.
@@ -193,6 +193,14 @@ steps! {
         FailOverWithLog { other } if bounds.surviving_writes && broker.has_waiting_responses() && now.fail_overs < bounds.fail_overs,
             for other in [now.other, !now.other], if other == now.other || bounds.other.is_some()
             => broker.fail_over_with_log(setting, other, effect);
+
+        // The append of the latest records fails. The coordinator reverts them, but not its timers and tasks.
+        FailWrite if bounds.failed_writes && now.fail_overs < bounds.fail_overs
+            && broker.held.as_ref().is_some_and(|held| held.lags(now) && !held.has_timeout)
+            => broker.fail_write(setting, effect);
+
+        // The assignor finishes in the background, and its result becomes the target.
+        Install if now.run.is_active() => broker.finish_run(setting, &mut effect.labels);
     }
     others: Timer::Heartbeat | Timer::Reconcile | Timer::Commit(_) | Timer::Move(_) | Timer::GiveUp | Timer::Leave(_)
         | Timer::Return | Timer::Crash | Timer::Restart | Timer::Subscribe(_) | Timer::Fetch(_) | Timer::Transaction(_)
@@ -213,5 +221,5 @@ steps! {
     others: Timer::Heartbeat | Timer::Reconcile | Timer::Commit(_) | Timer::Move(_) | Timer::GiveUp | Timer::Leave(_)
         | Timer::Return | Timer::Crash | Timer::Restart | Timer::Subscribe(_) | Timer::Fetch(_) | Timer::Transaction(_)
         | Timer::Session(_) | Timer::Rebalance(_) | Timer::Interval | Timer::Replicate | Timer::FailOver { .. } | Timer::FailOverWithLog { .. }
-        | Timer::GiveUpCommit | Timer::Retry,
+        | Timer::FailWrite | Timer::Install | Timer::GiveUpCommit | Timer::Retry,
 }

@@ -142,7 +142,7 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
             // check.
             // If targets can be delayed, a smaller subscription starts a revocation without a new one. The target's
             // epoch must then stay above the member's, because reaching it is what fences the last revocation.
-            let has_room = !rules.assignment_delay || member.epoch + 1 < inputs.epoch;
+            let has_room = !(rules.assignment_delay || rules.assignor_offload) || member.epoch + 1 < inputs.epoch;
             let epoch = match rules.unrevoked_exit {
                 UnrevokedExit::EpochBumped if has_room => member.epoch + 1,
                 UnrevokedExit::EpochBumped | UnrevokedExit::EpochKept => member.epoch,

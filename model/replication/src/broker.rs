@@ -32,6 +32,9 @@ pub struct Broker {
     pub checkpoint: Offset,
     /// True if the broker is down after a clean shutdown.
     pub clean: bool,
+    /// With `refetches_tail`: the offset from which the log was recovered after a crash, or [`UNDEFINED`] if a leader has
+    /// confirmed it since.
+    pub unverified: Offset,
     /// The future replica: a copy on another disk that will replace `log`.
     pub future: Future,
 
@@ -188,6 +191,7 @@ impl Broker {
             epochs,
             checkpoint: if start.checkpointed { high } else { 0 },
             clean: false,
+            unverified: UNDEFINED,
             future: Future::none(),
             up: true,
             high,

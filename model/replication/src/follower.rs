@@ -58,6 +58,9 @@ impl Handler<'_> {
                 Entry { phase: Phase::Truncating, offset: self.broker.high, last: UNDEFINED, ..entry }
             }
         };
+        if self.broker.entry.phase == Phase::Fetching {
+            self.rewind_to_unverified();
+        }
         self.send_next();
     }
 
@@ -182,6 +185,10 @@ impl Handler<'_> {
     /// Appends fetched records, and then takes the leader's high watermark (`docs/protocols/replication.md` 1.7).
     fn append_fetched(&mut self, records: &Log, high: Offset) {
         assert!(self.broker.role == Role::Follower, "a leader takes no records from another replica");
+        if self.broker.unverified != UNDEFINED && !self.drops_unverified(records) {
+            self.broker.high = self.broker.high.max(high.min(self.broker.unverified));
+            return self.mark(Label::ReplyEmpty);
+        }
         if self.broker.entry.offset != self.broker.log.end {
             self.broker.entry.phase = Phase::Failed;
             return;
@@ -267,6 +274,7 @@ impl Handler<'_> {
         let (to, finished) = self.choose_truncation(self.follower(), at);
         self.broker.entry.offset = self.truncate(to, finished);
         self.broker.entry.last = self.broker.epochs.latest();
+        self.rewind_to_unverified();
     }
 
     /// Handles an `OffsetsForLeaderEpoch` response (`docs/protocols/replication.md` 2.5).
@@ -339,5 +347,6 @@ impl Handler<'_> {
         // A broker without an epoch cache has no last epoch to send.
         let is_sent = compares(self.setting.rules(self.me));
         self.broker.entry.last = if is_sent { self.usable(self.broker.epochs) } else { self.broker.epochs }.latest();
+        self.rewind_to_unverified();
     }
 }

@@ -46,6 +46,7 @@ impl Handler<'_> {
         let broker = &mut *self.broker;
         *broker = Broker {
             up: false,
+            unverified: UNDEFINED,
             high: 0,
             index: 0,
             image_epoch: UNDEFINED,
@@ -119,8 +120,12 @@ impl Handler<'_> {
         let before = broker.epochs;
         broker.epochs.truncate_from_end(broker.log.end);
         let trimmed = before != broker.epochs;
-        broker.clean = false;
         broker.high = broker.checkpoint.clamp(broker.log.start, broker.log.end);
+        // Kafka starts at the recovery point or the high watermark, whichever is higher. The model flushes nothing.
+        if self.setting.rules(self.me).refetches_tail && !broker.clean && broker.high < broker.log.end {
+            broker.unverified = broker.high;
+        }
+        broker.clean = false;
         if lost {
             self.mark(Label::Lost);
         }

@@ -121,12 +121,14 @@ fencing:
     fail_over:
       takes: {release: =same other, log: =replicated whole}
       does: Another broker becomes the coordinator. With the `whole` log, the writes of the waiting requests survive, although those requests fail.
+    fail_write: {does: "The coordinator's waiting writes fail, and are reverted."}
     heartbeat: {takes: *member, when: routine, does: "A member sends a heartbeat."}
     reconcile: {takes: *member, when: routine, does: "A member revokes and takes partitions."}
     fetch: {takes: {member: a b c, partition: "t-0 t-1 t-2 t-3 u-0 u-1 u-2 ?"}, when: routine, does: "A member fetches the offset of a new partition. Members do so only in a story with this verb."}
     retry: {takes: *member, when: routine, does: "A member retries a commit, if its client rule does that."}
     replicate: {when: routine, does: "The coordinator's records are committed."}
     interval: {when: routine, does: "The assignment interval ends."}
+    install: {when: routine, does: "With `assignor_offload`, the assignor finishes, and its result becomes the target."}
     deliver:
       takes:
         from: a b c coordinator assignor producer ?

@@ -108,7 +108,7 @@ fn a_mistake_is_refused_with_its_remedy() {
         (format!("check {fencing} --rule commit_check=lax"), "allowed: none, strict"),
         (
             format!("check {fencing} --rule election=longest-log"),
-            "The rules are assignment_delay, client, commit_check, ",
+            "The rules are assignment_delay, assignor_offload, client, ",
         ),
         (format!("check {fencing} --bless --matrix m"), "remove the filter"),
         ("check fencing/kafka-4.4+marker-win/fetch".to_owned(), "did you mean marker-wins"),

@@ -71,6 +71,27 @@ fn a_static_member_fails_if_its_failed_join_survives_a_fail_over() {
 }
 
 #[test]
+fn a_member_whose_leave_is_reverted_stays_for_good_unless_its_timer_restarts() {
+    let bounds = "fencing/4.4.0/general:partitions=1:targets=1:commits=0:leaves=1:sessions=1:fail_overs=1";
+    assert!(!keeps("group-converges", bounds, "--set failed_writes=true"));
+    assert!(keeps("group-converges", bounds, "--set failed_writes=true --rule KAFKA-21279=applied"));
+}
+
+#[test]
+fn with_the_assignor_in_the_background_a_rejoin_revives_a_commit_without_an_interval() {
+    let bounds = "fencing/4.4.0/general:partitions=1:targets=1:commits=1:leaves=1:returns=1";
+    assert!(!keeps("no-zombie-commit", bounds, "--rule KAFKA-20292=applied"));
+    let owned = "--rule commit_check=assignment-epoch-owned";
+    assert!(keeps("no-zombie-commit", bounds, &format!("--rule KAFKA-20292=applied {owned}")));
+}
+
+#[test]
+fn a_follower_that_fetches_its_recovered_tail_again_hides_a_divergence() {
+    let bounds = "replication/4.4.0/general:elr=false:writes=1,0,0,0:crashes=1,0,0,0";
+    assert!(!keeps("follower-log-is-prefix", bounds, "--rule PR-24497=applied"));
+}
+
+#[test]
 fn every_pending_change_is_a_rule_under_each_of_its_names_and_has_a_review() {
     let folder = Folder::new();
     let page = std::fs::read_to_string("../docs/findings/pending-changes.md").expect("the page exists");

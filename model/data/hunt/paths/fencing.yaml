@@ -250,3 +250,7 @@
   configuration: fencing/fixed/general:partitions=2:targets=2:commits=1:fail_overs=1:other=4.2
   property: S3
   path: 0/1/0/1/2/3/3/0/2/0/3/2/5/3/0/1
+- about: limit-the-write-of-a-leave-fails
+  configuration: fencing/kafka-4.4/general:fail_overs=1:sessions=1:leaves=1:failed_writes=true
+  property: L1
+  path: 0/4/0/5/0/2

@@ -1,7 +1,7 @@
 //! Heartbeat handling (`docs/protocols/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
 use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{FencingRules, Release, RevocationSent, StaticRejoin};
+use fencepost_fixtures::variants::{FencingRules, RevocationSent, StaticRejoin};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
 use crate::Setting;
@@ -63,23 +63,10 @@ impl Coordinator {
             });
             self.group_epoch += 1;
             self.noted_version = self.script_version;
+            self.cancel_reverted_run();
         }
-        // The target assignment is outdated. Recomputing it waits for the assignment interval (KIP-1263), so that one
-        // new target covers several changes.
         if self.assignment_epoch < self.group_epoch {
-            // The interval counts from a timestamp in the target's record, which came with KIP-1263.
-            let delays = rules.assignment_delay && rules.release >= Release::V4_3;
-            if self.interval_runs && delays {
-                labels.mark(Label::TargetDelayed);
-            } else {
-                labels.mark(Label::TargetComputed);
-                for slot in 0..MAX_SLOTS {
-                    let present = self.members[slot].exists();
-                    self.target[slot] = if present { self.script[slot] } else { Partitions::NONE };
-                }
-                self.assignment_epoch = self.group_epoch;
-                self.interval_runs = setting.bounds.interval && delays;
-            }
+            self.update_target(setting, rules, labels);
         }
         // The rebalance timer runs only while the member must revoke partitions, because other members wait for them.
         let before = self.members[index];
@@ -268,6 +255,8 @@ impl Coordinator {
         self.target[to] = self.target[from];
         if from != to {
             self.target[from] = Partitions::NONE;
+            // Kafka moves a static member's part of a run to its new member id when it installs the result.
+            self.run.target[to] = std::mem::replace(&mut self.run.target[from], Partitions::NONE);
         }
     }
 

@@ -3,7 +3,7 @@
 use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::{FencingRules, StaticLeave};
 
-use super::{ABSENT, AWAY, Coordinator, Member};
+use super::{ABSENT, AWAY, Coordinator, Member, Run};
 use crate::Setting;
 use crate::bounds::MAX_SLOTS;
 use crate::fail_over::{MISSING, stores_assignment_epochs};
@@ -92,6 +92,7 @@ impl Coordinator {
         // Mutant: `RemovalSilent` keeps the epoch, so those partitions stay unassigned.
         if !setting.bugs.has(Mutant::RemovalSilent) {
             self.group_epoch += 1;
+            self.cancel_reverted_run();
         }
         if self.is_empty() {
             labels.mark(Label::GroupEmptied);
@@ -100,6 +101,7 @@ impl Coordinator {
             if rules.empty_group_catches_up && !setting.bugs.has(Mutant::EmptyGroupLags) {
                 self.assignment_epoch = self.group_epoch;
                 self.interval_runs = false;
+                self.run = Run::NONE;
             }
         }
     }

@@ -11,8 +11,11 @@ use super::bounds::MAX_SLOTS;
 use super::mutant::Mutant;
 use super::partitions::{MAX_PARTITIONS, Partitions};
 
+mod background;
 mod heartbeat;
 mod leaving;
+
+pub use self::background::Run;
 
 /// The member epoch that marks a member as not in the group. A leave request also carries it.
 pub const ABSENT: i8 = -1;
@@ -59,7 +62,7 @@ pub struct Member {
     /// True if a heartbeat was accepted after the rebalance timer started. The timer can expire only then, because the
     /// heartbeat interval is shorter than the rebalance timeout.
     pub heard: bool,
-    /// True if the session timer is running. Only [`Mutant::TimersNotArmed`] leaves a live member without one.
+    /// True if the session timer is running. Only a failed write and [`Mutant::TimersNotArmed`] leave a member without one.
     pub timed: bool,
 }
 
@@ -158,6 +161,8 @@ pub struct Coordinator {
     pub noted_version: u8,
     /// True while the assignment interval delays the next target.
     pub interval_runs: bool,
+    /// The assignor's run in the background. It is not in the log.
+    pub run: Run,
     /// True if the current broker runs the release in [`super::bounds::Bounds::other`].
     pub other: bool,
     /// Partitions that have an owner but look free. Only [`Mutant::RegrantForgetsOwner`] adds any.
@@ -203,6 +208,7 @@ impl Coordinator {
             script_version: 0,
             noted_version: 0,
             interval_runs: false,
+            run: Run::NONE,
             other: false,
             forgotten: Partitions::NONE,
             committed: [0; MAX_PARTITIONS],

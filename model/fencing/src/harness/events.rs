@@ -22,6 +22,8 @@ pub enum Event {
     CommitTimeout,
     FailOver,
     FailOverToOtherRelease,
+    /// A failed write restores a member without its session timer.
+    TimerLost,
     SessionTimeout,
     RebalanceTimeout,
     Leave,
@@ -67,6 +69,8 @@ impl Eventful for Fencing {
                 // The coordinator keeps the offsets only if the bounds let something read them.
                 let is_stored = matches!(action, Action::Deliver(sent) if self.stores_commit(old, sent));
                 marks.add_if(is_stored || new.now.committed != old.now.committed, Event::OffsetStored);
+                let lacks_timer = || new.now.slots().any(|slot| !new.now.member(slot).timed);
+                marks.add_if(matches!(action, Action::Timeout(_, Timer::FailWrite)) && lacks_timer(), Event::TimerLost);
             }
             (_, ActorState::Consumer(client)) => {
                 let is_stuck = self.setting.bounds.stuck && self.role(action.actor()) == Role::Consumer(0);
@@ -97,6 +101,8 @@ impl Eventful for Fencing {
                 | Timer::Transaction(_)
                 | Timer::End { .. }
                 | Timer::Interval
+                | Timer::Install
+                | Timer::FailWrite
                 | Timer::Replicate
                 | Timer::Retry => {}
             },

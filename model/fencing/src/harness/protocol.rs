@@ -152,7 +152,9 @@ impl Protocol for Fencing {
 impl Compared<Self> for Fencing {
     fn role(&self, timer: &Timer) -> outcome::Role {
         match timer {
-            Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Replicate => outcome::Role::Due,
+            Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Install | Timer::Replicate => {
+                outcome::Role::Due
+            }
             // Only a side that has rejected the commit can retry it.
             Timer::Retry => outcome::Role::Optional,
             _ => outcome::Role::Event,

@@ -79,6 +79,8 @@ fn name(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> Mo
         Timer::Session(slot) => with("expire", &[member(slot), "session"]),
         Timer::Rebalance(slot) => with("expire", &[member(slot), "rebalance"]),
         Timer::Interval => with("interval", &[]).routine(),
+        Timer::Install => with("install", &[]).routine(),
+        Timer::FailWrite => with("fail_write", &[]),
         Timer::Replicate => with("replicate", &[]).routine(),
         Timer::FailOver { other } => with("fail_over", &[release(other), "replicated"]),
         Timer::FailOverWithLog { other } => with("fail_over", &[release(other), "whole"]),
@@ -180,6 +182,11 @@ fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> O
             (broker.held.is_none(), Limit, "writes wait for replication only in a story with a fail-over"),
             (true, Story, "every record is replicated"),
         ]),
+        "fail_write" => Obstacle::first(&[
+            (broker.held.as_ref().is_some_and(|held| held.has_timeout), Limit, "the write of a timeout cannot fail"),
+            (true, Story, "every record is replicated; `hold: replicate` keeps a write waiting"),
+        ]),
+        "install" => Obstacle::only(Story, "no assignor is running in the background"),
         "interval" => Obstacle::first(&[(!broker.now.interval_runs, Story, "no assignment interval is running")]),
         "expire" if broker.now.interval_runs => {
             Obstacle::only(Limit, "the model has no timeout during an assignment interval")

@@ -27,7 +27,7 @@ pub(crate) fn observe_broker(
     let (mut fetched, mut acknowledged) = (before.fetched, before.acknowledged);
     for partition in before.fetched.iter() {
         let still_counts = match input {
-            Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. }) => {
+            Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite) => {
                 fetch_survives(before, &after.now, partition)
             }
             _ => has_same_owner(setting, before, &after.now, partition),

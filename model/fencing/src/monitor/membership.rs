@@ -13,7 +13,7 @@ impl Step<'_> {
         let subject = match self.input {
             // `rejection-changes-nothing` and `commits-survive-fail-over` judge these steps.
             _ if self.effect.refused => return,
-            Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. }) => return,
+            Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite) => return,
             Input::Message(_, Msg::Heartbeat(heartbeat)) => {
                 self.check_admission(heartbeat, found);
                 self.check_target(heartbeat, found);

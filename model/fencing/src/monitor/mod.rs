@@ -52,7 +52,7 @@ fn waiting(broker: &Broker) -> &[(u8, Msg)] {
 /// The state in the log that the next coordinator has after this fail-over.
 pub(crate) fn surviving(broker: &Broker, fail_over: Timer) -> Coordinator {
     match (&broker.held, fail_over) {
-        (Some(held), Timer::FailOver { .. }) => held.replicated,
+        (Some(held), Timer::FailOver { .. } | Timer::FailWrite) => held.replicated,
         _ => broker.now,
     }
 }

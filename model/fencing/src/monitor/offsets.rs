@@ -49,7 +49,10 @@ impl Step<'_> {
     pub(super) fn check_offsets(&self, found: &mut Breaches) {
         // `rejection-changes-nothing` and `commits-survive-fail-over` judge these steps.
         if self.effect.refused
-            || matches!(self.input, Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. }))
+            || matches!(
+                self.input,
+                Input::Timer(Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite)
+            )
         {
             return;
         }

@@ -77,7 +77,7 @@ impl Step<'_> {
                     self.after.held.as_ref().is_none_or(|held| self.keeps(&self.before.now, &held.replicated));
                 require!(found, S10, is_kept, "The writes are acknowledged, but the replicated state lacks one.");
             }
-            Input::Timer(timer @ (Timer::FailOver { .. } | Timer::FailOverWithLog { .. })) => {
+            Input::Timer(timer @ (Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite)) => {
                 let address = |(dst, msg): &(u8, Msg)| (*dst, exchange(*msg));
                 let is_answered = sent.iter().map(address).eq(waited.iter().map(address)) && waits.is_empty();
                 require!(found, S17, is_answered, "The fail-over does not answer each waiting request exactly once.");

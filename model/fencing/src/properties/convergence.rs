@@ -25,7 +25,8 @@ pub(crate) fn is_owed(timer: Timer, settles: bool) -> bool {
         | Timer::Subscribe(_)
         | Timer::Move(_)
         | Timer::FailOver { .. }
-        | Timer::FailOverWithLog { .. } => !settles,
+        | Timer::FailOverWithLog { .. }
+        | Timer::FailWrite => !settles,
         _ => true,
     }
 }

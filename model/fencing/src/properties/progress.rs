@@ -13,7 +13,13 @@ pub(crate) const FAIRNESS: Fairness<Fencing> = Fairness { rounds: 96, is_routine
 fn is_routine(timer: Timer) -> bool {
     matches!(
         timer,
-        Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Replicate | Timer::Retry | Timer::End { .. }
+        Timer::Heartbeat
+            | Timer::Reconcile
+            | Timer::Interval
+            | Timer::Install
+            | Timer::Replicate
+            | Timer::Retry
+            | Timer::End { .. }
     )
 }
 

@@ -53,9 +53,10 @@ fn changes(protocol: &Fencing, before: &State, action: &ActionOf<Fencing>, after
             }
             violated
         }
-        Action::Timeout(COORDINATOR, timer @ (Timer::FailOver { .. } | Timer::FailOverWithLog { .. })) => {
-            survived(protocol, before, *timer, after)
-        }
+        Action::Timeout(
+            COORDINATOR,
+            timer @ (Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite),
+        ) => survived(protocol, before, *timer, after),
         Action::Timeout(COORDINATOR, timer) => {
             hand_over(protocol, &old.now, &new.now, None, Some(*timer))
                 | monotonic(&old.now, &new.now, false)
@@ -156,7 +157,7 @@ fn survived(protocol: &Fencing, before: &State, fail_over: Timer, after: &State)
     let (old, new) = (now(before), now(after));
     let log = &monitor::surviving(&before.actors.broker, fail_over);
     // If the whole log survives, a later commit can have replaced the acknowledged one.
-    let required = if matches!(fail_over, Timer::FailOver { .. }) { old.acknowledged } else { old.committed };
+    let required = if matches!(fail_over, Timer::FailOverWithLog { .. }) { old.committed } else { old.acknowledged };
     let mut holds = required.iter().zip(&new.committed).all(|(id, stored)| *id == 0 || id == stored);
     for (_, client) in clients(before) {
         let (from, to) = (old.member(client.slot), new.member(client.slot));

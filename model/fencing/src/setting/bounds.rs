@@ -67,6 +67,8 @@ pub struct Bounds {
     pub settles: bool,
     /// True if a write can survive a fail-over in which its request fails.
     pub surviving_writes: bool,
+    /// True if a write can fail and be reverted. That counts against `fail_overs`.
+    pub failed_writes: bool,
 }
 
 impl Bounds {
@@ -101,6 +103,7 @@ impl Bounds {
         grip: false,
         settles: false,
         surviving_writes: false,
+        failed_writes: false,
     };
 
     /// Returns the slot of a consumer after `restarts` restarts. A slot is the model's member id, and indexes the

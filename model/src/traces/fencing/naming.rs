@@ -169,6 +169,8 @@ impl Naming<'_> {
                 let whole_log = matches!(timer, Timer::FailOverWithLog { .. });
                 Operation::FailOver(FailOver { variant: variant.map(str::to_owned), whole_log })
             }
+            Timer::FailWrite => return Err("only the model lets a write fail, so this path has no traces".to_owned()),
+            Timer::Install => unreachable!("assignor_offload has no traces"),
             Timer::Heartbeat
             | Timer::Reconcile
             | Timer::Commit(_)

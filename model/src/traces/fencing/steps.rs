@@ -43,6 +43,9 @@ pub(super) struct Rendering<'a> {
 impl<'a> Rendering<'a> {
     pub(super) fn new(protocol: &'a Fencing, both: bool) -> Result<Self, String> {
         let setting = &protocol.setting;
+        if setting.rules.assignor_offload {
+            return Err("a trace computes a target in one step, so assignor_offload has no traces".to_owned());
+        }
         let configure = configure(setting)?;
         let mut number = 0;
         let operations = setup_operations(setting, &mut number)?;

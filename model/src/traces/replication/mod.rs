@@ -65,6 +65,9 @@ fn rendered(world: &World<Replication>, walk: &Walk<Replication>) -> Result<Rend
         return Err("a trace delivers a fetch in one step, so split_fetches has no traces".to_owned());
     }
     let own = world.protocol.setting.rules;
+    if own.iter().any(|rules| rules.refetches_tail) {
+        return Err("only the model fetches a recovered tail again, so this rule has no traces".to_owned());
+    }
     if own.iter().any(splits_copy) {
         return Err("a trace copies a batch to a future replica in one step, so these rules have no traces".to_owned());
     }

@@ -25,7 +25,11 @@ struct Table {
 
 fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
     static DESIGNS: Designs<Table> = Designs::new(Protocol::Fencing);
-    DESIGNS.rules(variant.unwrap_or(DEFAULT))
+    let table = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
+    if table.shared.assignor_offload {
+        return Err(Unavailable::Variant("only the model runs the assignor in the background".to_owned()));
+    }
+    Ok(table)
 }
 
 /// The rules of `variant`, with the mutant `slip`.
@@ -58,7 +62,8 @@ pub(super) fn after_fail_over(now: &Rules, own: Option<&str>, next: &str) -> Res
     })
 }
 
-/// The client's rules are left out, because a trace's requests already follow them.
+/// The client's rules are left out, because a trace's requests already follow them. No write fails in a trace, so
+/// `revert_restarts_timers` is left out too.
 fn rules_of(table: Table) -> Rules {
     let Table { shared: fencing, own } = table;
     let release = match fencing.release {

@@ -37,6 +37,9 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
     static DESIGNS: Designs<Table> = Designs::new(Protocol::Replication);
     let table = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     let rules = &table.shared;
+    if rules.refetches_tail {
+        return Err(Unavailable::Variant("only the model fetches a recovered tail again".to_owned()));
+    }
     if rules.future_replica == FutureReplica::OnFetch
         || rules.future_mark == FutureMark::Never
         || rules.future_swap != FutureSwap::EndOffset

@@ -104,6 +104,12 @@ impl Tunable for Fencing {
                 "A write can survive a fail-over that fails its request",
             )
             .only_with("fail_overs"),
+            Key::flag(
+                "failed_writes",
+                &mut bounds.failed_writes,
+                "Instead of a fail-over, a write can fail and be reverted",
+            )
+            .only_with("fail_overs"),
         ]
     }
 

@@ -83,6 +83,9 @@ fn coordinator_words(
     if coordinator.staged.iter().any(|id| *id != 0) {
         writeln!(formatter, "pending in a transaction: {}", offsets(&coordinator.staged))?;
     }
+    if coordinator.run.is_active() {
+        writeln!(formatter, "the assignor is computing the target for epoch {}", coordinator.run.epoch)?;
+    }
     if coordinator.interval_runs {
         writeln!(formatter, "the assignment interval has not elapsed")?;
     }
@@ -198,6 +201,8 @@ pub fn action(protocol: &Fencing, action: &ActionOf<Fencing>) -> String {
                     let release = if other { " and runs the other release" } else { "" };
                     format!("the coordinator fails over to a broker that has its whole log{release}")
                 }
+                Timer::FailWrite => "the coordinator's write fails, and is reverted".to_owned(),
+                Timer::Install => "the assignor finishes in the background".to_owned(),
                 Timer::GiveUpCommit => format!("the commit of member {who} times out"),
                 Timer::Retry => format!("member {who} retries its commit with its latest epoch"),
             }

@@ -12,7 +12,7 @@ use fencepost_fixtures::KafkaError;
 use crate::actors::Actors;
 use crate::assignor::Assignor;
 use crate::consumer::{Consumer, Life};
-use crate::coordinator::{Coordinator, Member};
+use crate::coordinator::{Coordinator, Member, Run};
 use crate::fail_over::MISSING;
 use crate::message::{Commit, Fetch, Heartbeat, Msg};
 use crate::producer::Producer;
@@ -32,7 +32,7 @@ impl Hash for Actors {
 }
 
 impl Hash for Coordinator {
-    /// Packs the state into seven 64-bit words.
+    /// Packs the state into seven 64-bit words, and adds the assignor's run if there is one.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Self {
             ref members,
@@ -43,6 +43,7 @@ impl Hash for Coordinator {
             script_version,
             noted_version,
             interval_runs,
+            run,
             other,
             forgotten,
             committed,
@@ -60,7 +61,8 @@ impl Hash for Coordinator {
         }
         let low = |value: i8| value.to_le_bytes()[0];
         let pair = |a: Partitions, b: Partitions| a.0 | b.0 << 4;
-        let flags = u8::from(interval_runs) | u8::from(other) << 1 | script_version << 3;
+        let flags =
+            u8::from(interval_runs) | u8::from(other) << 1 | u8::from(run.is_active()) << 2 | script_version << 3;
         hasher.write_u64(u64::from_le_bytes([
             low(group_epoch) | noted_version << 5,
             low(assignment_epoch),
@@ -76,6 +78,10 @@ impl Hash for Coordinator {
         hasher.write_u64(u64::from_le_bytes([a, b, c, d, e, f, g, h]));
         let [a, b, c, d] = acknowledged;
         hasher.write_u64(u64::from_le_bytes([a, b, c, d, fetched.0, sessions, rebalances, fail_overs]));
+        if run.is_active() {
+            let Run { epoch, target: [a, b, c, d] } = run;
+            hasher.write_u32(u32::from_le_bytes([low(epoch), pair(a, b), pair(c, d), 0]));
+        }
     }
 }
 

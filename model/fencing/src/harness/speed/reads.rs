@@ -30,7 +30,10 @@ impl Reads for Fencing {
 
     fn step_reads(&self, action: &ActionOf<Self>) -> Scope {
         // `commits-survive-fail-over` (S10) compares the loaded state with the clients' epochs.
-        if matches!(action, Action::Timeout(_, Timer::FailOver { .. } | Timer::FailOverWithLog { .. })) {
+        if matches!(
+            action,
+            Action::Timeout(_, Timer::FailOver { .. } | Timer::FailOverWithLog { .. } | Timer::FailWrite)
+        ) {
             Scope::Everything
         } else {
             Scope::Own

@@ -46,6 +46,7 @@ impl Hash for Broker {
             ref epochs,
             checkpoint,
             clean,
+            unverified,
             ref future,
             up,
             high,
@@ -138,7 +139,7 @@ impl Hash for Broker {
             fallback.cast_unsigned(),
             moves | outages << 4,
         ]);
-        put(&[connection, u8::from(request.is_some() || !fetches.is_empty())]);
+        put(&[connection, u8::from(request.is_some() || !fetches.is_empty()) | (unverified + 1).cast_unsigned() << 1]);
         hasher.write(&image);
         if request.is_some() || !fetches.is_empty() {
             (&request, &fetches).hash(hasher);
