@@ -23,7 +23,7 @@ use crate::limits::{Progress, StopReason};
 
 /// States per task: few enough for their successors to stay in the processor's cache.
 const TASK_STATES: usize = 256;
-/// Tasks per thread in a shared batch: enough to pay for starting the threads.
+/// Tasks per thread in a shared batch: enough to pay for waking the threads.
 const THREAD_TASKS: usize = 32;
 /// A key's bucket is prefetched this many keys before its turn, so that the cache misses overlap with the insertions.
 const AHEAD: usize = 24;
@@ -210,9 +210,13 @@ type Job<'a> = Box<dyn FnOnce() + Send + 'a>;
 
 fn run_together(mut jobs: Vec<Job<'_>>) {
     let own = jobs.remove(0);
-    std::thread::scope(|scope| {
+    if jobs.is_empty() {
+        // A scope would start the pool's threads.
+        return own();
+    }
+    rayon_core::in_place_scope(|scope| {
         for job in jobs {
-            scope.spawn(job);
+            scope.spawn(|_| job());
         }
         own();
     });

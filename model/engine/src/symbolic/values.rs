@@ -75,6 +75,8 @@ pub(super) struct Values {
     /// changes to the lower levels.
     steps: HashMap<(u32, u32), [u32; 3]>,
     learned: HashMap<(u32, u32), u32>,
+    /// For a value and a list of messages, the range in `moves` of their deliveries.
+    deliveries: HashMap<(u32, u32), (u32, u32)>,
     edited: Cache,
     changed: Cache,
 }
@@ -95,6 +97,7 @@ impl Values {
             moves: Vec::new(),
             steps: HashMap::default(),
             learned: HashMap::default(),
+            deliveries: HashMap::default(),
             edited: Cache::new(),
             changed: Cache::new(),
         }
@@ -112,6 +115,7 @@ impl Values {
     pub(super) fn growth(&self) -> usize {
         let lists = list_growth(&self.places) + list_growth(&self.all) + list_growth(&self.filters);
         let maps = map_growth(&self.place_numbers) + map_growth(&self.value_numbers) + map_growth(&self.steps);
+        let maps = maps + map_growth(&self.deliveries);
         let rest = list_growth(&self.moves) + map_growth(&self.learned) + numbered_growth(&self.lists);
         lists + maps + rest + numbered_growth(&self.changes) + numbered_growth(&self.operations) + self.actors.growth()
     }
@@ -186,9 +190,23 @@ impl Values {
         if list == NOTHING {
             return;
         }
+        let (start, end) = match self.deliveries.get(&(value, list)) {
+            Some(known) => *known,
+            None => self.compute_deliveries(value, level, list),
+        };
+        moves.extend_from_slice(&self.moves[start as usize..end as usize]);
+    }
+
+    #[inline(never)]
+    fn compute_deliveries(&mut self, value: u32, level: usize, list: u32) -> (u32, u32) {
         let (events, all) = (self.actors.events(), self.list(list).iter().copied());
         let own: SmallVec<u32, 16> = all.filter(|event| events[*event as usize].level == level).collect();
-        moves.extend(own.into_iter().map(|event| self.take(value, event)));
+        let start = narrow(self.moves.len());
+        for event in own {
+            let next = self.take(value, event);
+            self.moves.push(next);
+        }
+        *self.deliveries.entry((value, list)).or_insert((start, narrow(self.moves.len())))
     }
 
     pub(super) fn list(&self, list: u32) -> &[u32] {
