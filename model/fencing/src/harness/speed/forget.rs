@@ -1,16 +1,44 @@
-//! What a search may forget of the fencing model. `engine/survey/forgetting` has the contract.
+//! What a search may forget of the fencing model. `engine/reads/forgetting.rs` has the contract.
 
 use crate::Fencing;
 use crate::actors::ActorState;
+use crate::coordinator::Coordinator;
+use crate::setting::Setting;
 use fencepost_engine::reads::{Needs, Piece};
 
-#[expect(clippy::needless_pass_by_value, reason = "every model's function has this signature")]
+/// The properties that may read a member's previous epoch or its rebalance timer. Those about commits in flight do not.
+pub(super) const READERS: &[&str] = &["S1 S2 S4' S5 S6 S7 S8 S9 S10 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19"];
+const MEMBERSHIP: usize = 0;
+
 pub(in crate::harness) fn forget(model: &Fencing, needs: Needs, piece: Piece<'_, Fencing>) {
-    // The assignor reads its last target only to choose another. A story also reads it, to name a step that it cannot take.
-    if let Piece::Actor(_, ActorState::Assignor(assignor)) = piece
-        && assignor.moves >= model.setting.bounds.targets
-        && !needs.tells_story
-    {
-        assignor.target = 0;
+    match piece {
+        // The assignor reads its last target only to choose another. A story also reads it, to name a step that it cannot take.
+        Piece::Actor(_, ActorState::Assignor(assignor))
+            if assignor.moves >= model.setting.bounds.targets && !needs.tells_story =>
+        {
+            assignor.target = 0;
+        }
+        Piece::Actor(_, ActorState::Broker(broker)) if !needs.reads(MEMBERSHIP) => {
+            in_members(&model.setting, &mut broker.now);
+        }
+        _ => {}
+    }
+}
+
+fn in_members(setting: &Setting, group: &mut Coordinator) {
+    let bounds = &setting.bounds;
+    // A fail-over compares the members with their replicated copies, and only a rebalance timeout reads its timer.
+    if bounds.fail_overs > 0 || bounds.other.is_some() || bounds.rebalances > 0 {
+        return;
+    }
+    // Only a heartbeat changes a member's epoch, and a client waits for its response. So it takes a fault or a bug for a
+    // heartbeat to carry an older epoch.
+    let is_in_step =
+        [bounds.give_ups, bounds.sessions, bounds.leaves, bounds.restarts] == [0; 4] && setting.bugs.is_empty();
+    for member in group.members.iter_mut().filter(|member| member.epoch > 0) {
+        (member.armed, member.heard) = (0, false);
+        if is_in_step {
+            member.previous = member.epoch;
+        }
     }
 }

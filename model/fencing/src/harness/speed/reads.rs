@@ -1,6 +1,6 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use super::forget::forget;
+use super::forget::{READERS, forget};
 use crate::Fencing;
 use crate::actors::ActorState;
 use crate::coordinator::Coordinator;
@@ -56,7 +56,7 @@ impl Reads for Fencing {
             },
             step_properties: STEP_PROPERTIES,
             one_by_one: "S3 S3' S4 S11 S20 S21",
-            forgetting: Forgetting { forget: Some(forget), ..Forgetting::default() },
+            forgetting: Forgetting { forget: Some(forget), readers: READERS, ..Forgetting::default() },
             ..Hints::default()
         }
     }
