@@ -87,6 +87,13 @@ impl Impact {
         Self { lost: has_lost.into(), acknowledged: 1, ..Self::default() }
     }
 
+    /// The outcome for a log whose records below `end` are acknowledged. Offsets that are 16 apart share a bit.
+    #[must_use]
+    pub fn by_offsets(end: u8, lost: impl IntoIterator<Item = u8>) -> Self {
+        let add = |bits: u16, offset: u8| bits | 1 << (offset % 16);
+        Self { lost: lost.into_iter().fold(0, add), acknowledged: (0..end).fold(0, add), ..Self::default() }
+    }
+
     #[must_use]
     pub fn with(mut self, service: Service, is_provided: bool) -> Self {
         self.services |= u8::from(is_provided) << service as u8;

@@ -1,14 +1,15 @@
 //! The properties of a log with gaps. [`violations`](super::violations) decides each of them.
 
 use super::Gaps;
-use super::cluster::{Cluster, Step};
-use super::log::Kind;
+use super::cluster::{Cluster, Replica, Step};
+use super::log::{Kind, Offset};
 use super::violations::{
-    caught_up, different_value, exposed_record, hanging_transaction, lost_value, stuck_follower, uncommitted_record,
-    undeleted_record, unrequested_deletion, watermark_outside_log,
+    caught_up, different_value, exposed_record, hanging_transaction, lost_value, lost_values, stuck_follower,
+    uncommitted_record, undeleted_record, unrequested_deletion, watermark_outside_log,
 };
 use fencepost_engine::condition::Condition;
 use fencepost_engine::protocol::Claim;
+use fencepost_engine::world::WorldState;
 
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("G1", "committed-value-kept"),
@@ -105,6 +106,13 @@ pub(crate) static CLAIMS: &[Claim<Gaps>] = &[
         },
     },
 ];
+
+/// The offsets of the committed records that a state which violates `committed-value-kept` has lost.
+pub(crate) fn lost_offsets(state: &WorldState<Gaps>) -> impl Iterator<Item = Offset> {
+    let highest_start = state.actors.replicas.iter().map(Replica::highest_start).fold(0, Offset::max);
+    let deleted = if state.violated & G1 == 0 { 0..0 } else { 0..highest_start };
+    deleted.chain(lost_values(&state.actors).map(|(_, record)| record.offset))
+}
 
 pub(crate) fn step_violations(before: &Cluster, step: Step, after: &Cluster) -> u32 {
     unrequested_deletion(before, step, after).map_or(0, |_| G1)

@@ -49,9 +49,13 @@ pub(crate) fn uncommitted_record(cluster: &Cluster) -> Option<(Broker, Record)> 
 
 /// An ISR member, and a key's latest committed record that it lacks or has superseded with an uncommitted one.
 pub(crate) fn lost_value(cluster: &Cluster) -> Option<(Broker, Record)> {
+    lost_values(cluster).next()
+}
+
+pub(crate) fn lost_values(cluster: &Cluster) -> impl Iterator<Item = (Broker, Record)> {
     let is_latest = |one: &Record| committed(cluster).all(|other| other.key != one.key || other.offset <= one.offset);
     let end = cluster.history.end();
-    committed(cluster).filter(|record| record.key != TRANSACTIONAL).filter(is_latest).find_map(|value| {
+    committed(cluster).filter(|record| record.key != TRANSACTIONAL).filter(is_latest).filter_map(move |value| {
         let latest = |log: &Log| log.records().filter(|record| record.key == value.key && record.offset < end).last();
         let lacks = |one: &Replica| one.in_isr && one.log.start <= value.offset && latest(&one.log) != Some(value);
         cluster.numbered().find(|(_, replica)| lacks(replica)).map(|(broker, _)| (broker, value))

@@ -55,9 +55,19 @@ pub(crate) fn unreadable_record(cluster: &Cluster, setting: &Setting) -> Culprit
     let history = &cluster.history;
     in_isr(cluster, setting, |log, view| {
         let mut offsets = log.start.max(history.removable)..history.committed.length();
-        offsets.find(|offset| {
-            *offset >= log.end() || read(log, view, *offset, setting).is_none_or(|fetched| fetched.next <= *offset)
-        })
+        offsets.find(|offset| is_unreadable(log, view, *offset, setting))
+    })
+}
+
+fn is_unreadable(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -> bool {
+    offset >= log.end() || read(log, view, offset, setting).is_none_or(|fetched| fetched.next <= offset)
+}
+
+/// The committed records that must still exist, and that some member of the ISR could not serve.
+pub(crate) fn lost_offsets(cluster: &Cluster, setting: &Setting) -> impl Iterator<Item = Offset> {
+    (cluster.history.removable..cluster.history.committed.length()).filter(move |&offset| {
+        let lacks = |log: &Log, view: &View<'_>| offset < log.start || is_unreadable(log, view, offset, setting);
+        in_isr(cluster, setting, |log, view| lacks(log, view).then_some(offset)).is_some()
     })
 }
 

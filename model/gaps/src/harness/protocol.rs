@@ -132,7 +132,8 @@ impl Compared<Self> for Gaps {
 
     fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
         let (log, history) = (state.actors.leader_log(), &state.actors.history);
-        Impact { acknowledged: (history.end() > 0).into(), ..Impact::losing(violates(world, state, "G1")) }
+        let lost = violates(world, state, "G1").then(|| properties::lost_offsets(state));
+        Impact::by_offsets(history.end(), lost.into_iter().flatten())
             .with(Service::Writes, log.high_watermark == log.end)
     }
 }

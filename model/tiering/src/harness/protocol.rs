@@ -11,7 +11,7 @@ use super::display;
 use crate::cluster::Cluster;
 use crate::labels::Label;
 use crate::steps::Step;
-use crate::violations::stuck_follower;
+use crate::violations::{lost_offsets, stuck_follower};
 use crate::{Node, Tiering, promises, properties};
 use fencepost_engine::outcome::{Compared, Impact, Role, violates};
 use fencepost_engine::parts::one_actor::step_of;
@@ -144,7 +144,8 @@ impl Compared<Self> for Tiering {
     fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
         let (log, committed) = (state.actors.leader_log(), &state.actors.history.committed);
         let has_lost = violates(world, state, "T1") || violates(world, state, "T2");
-        Impact { acknowledged: (!committed.is_empty()).into(), ..Impact::losing(has_lost) }
+        let lost = has_lost.then(|| lost_offsets(&state.actors, self.setting()));
+        Impact::by_offsets(committed.length(), lost.into_iter().flatten())
             .with(Service::Writes, log.high_watermark == log.end())
     }
 }
