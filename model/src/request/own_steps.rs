@@ -59,11 +59,7 @@ fn choose(instance: &dyn ModelInstance, path: &Indices, words: &str, registry: &
         }
         all
     };
-    // Earlier releases called the compaction model's brokers logs.
-    let rename = |text: String, old: &str| {
-        if has_phrase(&text, old) { text.replace(old, &old.replace("log", "broker")) } else { text }
-    };
-    let (wanted, mut matching) = (["log a", "log b"].into_iter().fold(normalized(words), rename), actions.clone());
+    let (wanted, mut matching) = (normalized(words), actions.clone());
     if let Ok(number) = wanted.parse::<usize>() {
         matching.retain(|(index, _)| *index == number);
     } else {
