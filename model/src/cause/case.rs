@@ -216,12 +216,10 @@ impl<'a> Diagnoser<'a> {
     ) -> Result<Option<Case>, StopReason> {
         let question = Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() };
         let strategy = Engine::Auto.strategy(None);
-        self.first(
-            &question,
-            property,
-            Query { properties: 1 << property, until: Until::Decided, strategy, lean: Lean::Never },
-            limits,
-        )
+        // A patch may read data that its model still declares as dead.
+        let is_patched = self.registry.baseline().is_some() && !question.is_unpatched;
+        let until = if is_patched { Until::AllFail } else { Until::Decided };
+        self.first(&question, property, Query { properties: 1 << property, until, strategy, lean: Lean::Never }, limits)
     }
 
     fn first(

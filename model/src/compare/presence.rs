@@ -27,7 +27,7 @@ pub(crate) enum Doubt {
     OtherViolation,
     #[error("only one of the two programs has that property")]
     OneSided,
-    #[error("the patch changes no step there, but only how the property judges them")]
+    #[error("the patch changes no step on or near that path, so it may only have weakened the property")]
     OnlyJudged,
     /// The least bounds lack the cause, and this raised budget is in doubt.
     #[error("with {0}, {1}")]

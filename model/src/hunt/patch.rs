@@ -57,6 +57,9 @@ pub(crate) struct OneSided {
 pub(crate) struct Unshared {
     only_patched: OneSided,
     only_baseline: OneSided,
+    /// True if the user has also changed a rule on the patched side.
+    #[serde(skip)]
+    pub(super) has_rules: bool,
 }
 
 impl Unshared {
@@ -70,6 +73,7 @@ impl Unshared {
         let beyond =
             |own: &[String], other: &[String]| own.iter().filter(|name| !other.contains(name)).cloned().collect();
         Some(Self {
+            has_rules: patched.rules.iter().zip(&baseline.rules).any(|(own, other)| own.value != other.value),
             only_patched: OneSided {
                 bounds: beyond(&bounds, unpatched.own_bounds()),
                 properties: beyond(&properties, unpatched.own_properties()),
@@ -86,7 +90,7 @@ impl Unshared {
     /// True if some runs of one program have no counterpart in the other, or if the patched one is judged by less. A new
     /// property alone leaves nothing open: the hunt fails if the patched program violates it.
     pub(super) fn leaves_open(&self) -> bool {
-        let Self { only_patched, only_baseline } = self;
+        let Self { only_patched, only_baseline, .. } = self;
         let has_runs = |side: &OneSided| !side.bounds.is_empty() || !side.events.is_empty();
         has_runs(only_patched) || has_runs(only_baseline) || !only_baseline.properties.is_empty()
     }

@@ -15,7 +15,7 @@ use fencepost_run::junit::{self, Status, Suite};
 use super::equal_events::Cost;
 use super::patch::Unshared;
 use super::{Entry, HuntResult, Label, conclusion, differences};
-use crate::cause::{Case, Cause, Length, rejected_in};
+use crate::cause::{Case, Cause, Length, Repair, rejected_in};
 use crate::compare::{Effect, Presence};
 use crate::render::check::markdown::{code_block, page, row};
 use crate::render::check::scope::{self, assumptions};
@@ -121,7 +121,11 @@ pub(super) fn headline(outcome: &HuntResult) -> String {
             format!("Against {variant}, the hunt found no difference that the patch makes.")
         }
         (true, false) => {
-            let subject = if outcome.unshared.is_some() { "the patch" } else { "this" };
+            let subject = match &outcome.unshared {
+                Some(unshared) if unshared.has_rules => "the patch with these rules",
+                Some(_) => "the patch",
+                None => "this",
+            };
             format!("Against {variant}, {subject} fixes {}{}.", with_noun(fixed, "bug(s)"), harm(outcome))
         }
     };
@@ -370,7 +374,16 @@ pub(super) fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
         (left > 0)
             .then(|| format!("The design still violates {property} through {}.", with_noun(left, "other cause(s)"))),
     );
+    sentences.extend(acceptance(entry).filter(|_| !is_of_baseline && outcome.fails(entry)));
     sentences.join(" ")
+}
+
+/// How a file accepts an added violation, if its cause has a name there.
+fn acceptance(entry: &Entry) -> Option<String> {
+    let is_patch = matches!(entry.cause(), Cause::Design(Repair::Patch));
+    let cause = if is_patch { entry.name() } else { entry.diagnosis.name_in_file()? };
+    let pairs: Vec<_> = entry.properties.iter().map(|property| format!("{property} because {cause}")).collect();
+    entry.is_added().then(|| format!("A file accepts it with `expect: {{accepted: [{}]}}`.", pairs.join(", ")))
 }
 
 /// The command that shows the case's own steps.

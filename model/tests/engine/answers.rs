@@ -90,6 +90,17 @@ fn the_totals_do_not_print_the_id_of_a_known_limit() {
     expect(&Folder::new(), "check KIP-534", 0, &["Known limit: No cleaning", "2 properties fixed, 1 left, 0 broken"]);
 }
 
+/// Only a consumer that validates its position can get the late response of `late-answer`.
+#[test]
+fn a_property_that_failed_before_is_not_broken_by_an_added_bug() {
+    expect(
+        &Folder::new(),
+        "check KIP-320",
+        0,
+        &["2 properties fixed, 1 left to late-answer, 0 broken, 1 with an added bug"],
+    );
+}
+
 #[test]
 fn a_bound_applies_to_those_tables_of_a_kip_that_have_it() {
     let folder = Folder::new();

@@ -114,6 +114,17 @@ fn a_file_accepts_a_harm_only_with_its_cause() {
 }
 
 #[test]
+fn the_report_has_the_line_that_accepts_an_added_violation() {
+    let folder = Folder::new();
+    let design = "configuration: fencing/4.4/general\nrules: {commit_check: strict}\n";
+    write_question(&folder, design);
+    let text = crate::answers::words(&expect(&folder, "hunt q.yaml --effort 1 --until new", 1, &["A file accepts it"]));
+    let line = text.split('`').find(|part| part.starts_with("expect: ")).expect("a line to paste");
+    write_question(&folder, &format!("{design}{line}"));
+    expect(&folder, "hunt q.yaml --effort 1 --until owner-commit-accepted", 0, &["Expected by the file"]);
+}
+
+#[test]
 fn an_expected_stall_does_not_accept_the_other_harms_of_its_cause() {
     let folder = Folder::new();
     let design = "configuration: replication/4.4/fast-fail-over\nrules: {request_epoch: none}\n";

@@ -50,6 +50,9 @@ impl Drop for Running {
 impl Program {
     /// Starts its first process. The error says why it cannot serve.
     pub fn start(path: &Path) -> Result<Self, String> {
+        // An existing file wins over a program of that name on the `PATH`.
+        let path =
+            if path.is_file() && path.parent() == Some(Path::new("")) { &Path::new(".").join(path) } else { path };
         let program =
             Self { path: path.to_owned(), idle: Mutex::default(), keys: Cache::default(), failure: OnceLock::new() };
         let process =
@@ -133,6 +136,8 @@ impl Process {
     fn start(path: &Path) -> Result<Self, String> {
         let mut command = Command::new(path);
         command.args(["hunt", &format!("--{SERVING_FLAG}")]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        // A wrong program would complain about a flag that the user has not typed. A model's panic comes as a result.
+        command.stderr(Stdio::null());
         let mut child = Running(command.spawn().map_err(|error| error.to_string())?);
         let input = BufWriter::new(child.0.stdin.take().expect("it is piped"));
         let mut output = BufReader::new(child.0.stdout.take().expect("it is piped"));

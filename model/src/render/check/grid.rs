@@ -63,6 +63,8 @@ pub(super) struct Totals {
     fixed: usize,
     left: usize,
     broken: usize,
+    /// Those that are left, and that the later design also violates in a way that the earlier one cannot.
+    worse: usize,
     /// The later design has no violation of these, but its search did not show that they hold.
     undecided: usize,
     /// The names of the causes of those that are left. `None` stands for a cause without a name that people use.
@@ -73,11 +75,12 @@ impl Totals {
     /// A search that was cut short may have missed a violation, so it shows neither a fix nor a break.
     pub(super) fn add(&mut self, before: &Run, after: &Run, id: &str) {
         match [before, after].map(|run| run.violation(id).is_some()) {
-            _ if after.effects.adds(id) => self.broken += 1,
+            [false, _] if after.effects.adds(id) => self.broken += 1,
             [true, false] if holds(after, id) => self.fixed += 1,
             [true, false] => self.undecided += 1,
             [_, true] => {
                 self.left += 1;
+                self.worse += usize::from(after.effects.adds(id));
                 let is_plain_limit = |cause: &Cause| {
                     cause.limit().is_some_and(|limit| !limit.is_reported()) && cause.reported_finding().is_none()
                 };
@@ -90,12 +93,13 @@ impl Totals {
 
     /// As in "2 properties fixed, 1 left to KIP-320, 0 broken".
     pub(super) fn text(&self) -> String {
-        let Self { fixed, left, broken, undecided, causes } = self;
+        let Self { fixed, left, broken, worse, undecided, causes } = self;
+        let worse = if *worse == 0 { String::new() } else { format!(", {worse} with an added bug") };
         let undecided = if *undecided == 0 { String::new() } else { format!(", {undecided} undecided") };
         let only = causes.first().and_then(Option::as_ref).filter(|_| causes.len() == 1);
         let cause = only.map_or_default(|cause| format!(" to {cause}"));
         format!(
-            "{fixed} {} fixed, {left} left{cause}, {broken} broken{undecided}",
+            "{fixed} {} fixed, {left} left{cause}, {broken} broken{worse}{undecided}",
             if *fixed == 1 { "property" } else { "properties" }
         )
     }
