@@ -19,6 +19,18 @@ pub trait Shortcuts<P: Protocol> {
     fn step_in_place(&self, _before: &P::Actors, _action: &ActionOf<P>, _after: &mut WorldState<P>) -> bool {
         false
     }
+    /// For a model that must try a step to see if it changes anything: appends the state's actions in their order, and
+    /// among them those that change nothing. The search drops these, and so takes each step only once. They must have no
+    /// event of their own. Returns false if the model has no such shortcut.
+    #[inline]
+    fn candidates(&self, _actors: &P::Actors, _actions: &mut Vec<ActionOf<P>>) -> bool {
+        false
+    }
+    /// True for every one of the [`Self::candidates`] that is no action.
+    #[inline]
+    fn may_change_nothing(&self, _action: &ActionOf<P>) -> bool {
+        false
+    }
     /// True only if an earlier action of this state has the same successor and events, so that a search can skip this one.
     #[inline]
     fn repeats_earlier_action(&self, _actors: &P::Actors, _action: &ActionOf<P>) -> bool {

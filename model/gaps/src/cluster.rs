@@ -64,7 +64,7 @@ impl Step {
     }
 }
 
-#[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Replica {
     pub log: Log,
     pub in_isr: bool,
@@ -78,8 +78,6 @@ pub struct Replica {
     /// The checkpointed log start offset and high watermark.
     checkpoint: (Offset, Offset),
 }
-
-clone_by_field!(Replica: log, in_isr, position, failed, checked, checkpoint);
 
 impl Replica {
     fn new(in_isr: bool) -> Self {
@@ -194,6 +192,13 @@ impl Cluster {
     /// The steps that can happen and that change the state, in ascending order.
     #[must_use]
     pub fn steps(&self, setting: &Setting) -> SmallVec<Step, 24> {
+        let mut steps = self.candidates(setting);
+        steps.retain(|step| if let Step::Fetch(follower) = *step { self.can_fetch(setting, follower) } else { true });
+        steps
+    }
+
+    /// The same, with the fetches that change nothing.
+    pub(crate) fn candidates(&self, setting: &Setting) -> SmallVec<Step, 24> {
         let (bounds, left, leading) = (&setting.bounds, &self.left, self.leader_log());
         let mut steps = SmallVec::<Step, 24>::new();
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
@@ -208,10 +213,8 @@ impl Cluster {
         }
         (leading.start + 1..=leading.high_watermark).for_each(|offset| offer(left.deletions > 0, Step::Delete(offset)));
         for (broker, replica) in self.followers() {
-            if self.can_fetch(setting, broker) {
-                offer(true, Step::Fetch(broker));
-                offer(left.lost_responses > 0 && self.loss_matters(setting, broker), Step::LostFetch(broker));
-            }
+            offer(!replica.failed, Step::Fetch(broker));
+            offer(left.lost_responses > 0 && self.loss_matters(setting, broker), Step::LostFetch(broker));
             let is_next = !bounds.in_turn || broker == (self.leader + 1) % bounds.brokers;
             offer(left.elections > 0 && is_next && (replica.in_isr || bounds.unclean), Step::Elect(broker));
             offer(left.shrinks > 0 && replica.in_isr, Step::Shrink(broker));
@@ -225,7 +228,7 @@ impl Cluster {
             for base in log.segments.iter().map(|segment| segment.base).filter(|base| *base > log.start) {
                 offer(left.retentions > 0 && base <= log.high_watermark, Step::Expire(broker, base));
                 if left.cleanings > 0 && base <= log.last_stable_offset() {
-                    let mut cleaned = log.clone();
+                    let mut cleaned = *log;
                     cleaned.clean(base, setting.rules, &mut Labels::default());
                     offer(cleaned.batches != log.batches, Step::Clean(broker, base));
                 }

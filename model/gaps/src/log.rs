@@ -5,13 +5,12 @@
 use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
-use smallvec::SmallVec;
 
 use super::fixes;
 use super::labels::{Label, Labels, note_cleaning, note_new_start, note_truncation};
 use super::setting::{Mutant, Rules, Setting};
-use fencepost_engine::copying::clone_by_field;
 use fencepost_engine::parts::bugs::Bugs;
+use fencepost_engine::parts::list::List;
 
 pub type Offset = u8;
 pub(super) type Epoch = u8;
@@ -20,14 +19,15 @@ pub(crate) type Key = u8;
 /// The key of the transaction's record. No other record has it.
 pub(super) const TRANSACTIONAL: Key = 2;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Kind {
+    #[default]
     Plain,
     Transactional,
     Abort,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Batch {
     pub(crate) base: Offset,
     /// The offset after the batch. The cleaner changes neither bound.
@@ -73,20 +73,23 @@ impl Batch {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Segment {
     pub(crate) base: Offset,
     /// The producer snapshot at `base`: the first offset of the open transaction.
     open: Option<Offset>,
 }
 
-#[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+/// The bounds allow 13 writes and a transaction, whose marker a second leader can write again.
+pub(crate) type Batches = List<Batch, 16>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Log {
     /// The stored batches. Those below `start` stay until retention deletes their segments.
-    pub batches: SmallVec<Batch, 6>,
-    pub(crate) segments: SmallVec<Segment, 8>,
+    pub batches: Batches,
+    pub(crate) segments: List<Segment, 18>,
     /// The leader epoch cache: each epoch with its start offset.
-    pub epochs: SmallVec<(Epoch, Offset), 8>,
+    pub epochs: List<(Epoch, Offset), 16>,
     pub start: Offset,
     pub high_watermark: Offset,
     pub end: Offset,
@@ -110,13 +113,11 @@ impl RecoveryPoint {
     }
 }
 
-clone_by_field!(Log: start, high_watermark, end, open, recovery; lists: batches, segments, epochs);
-
 impl Log {
     /// An empty log, as after `truncateFullyAndStartAt`.
     pub(crate) fn at(offset: Offset) -> Self {
         let (batches, segments, epochs) =
-            (SmallVec::new(), SmallVec::from([Segment { base: offset, open: None }]), SmallVec::new());
+            (List::default(), List::of(Segment { base: offset, open: None }), List::default());
         let recovery = RecoveryPoint::written_at(offset);
         Self { batches, segments, epochs, start: offset, high_watermark: offset, end: offset, open: None, recovery }
     }
@@ -149,7 +150,7 @@ impl Log {
             return;
         }
         // Both the epochs and their offsets must rise, so an epoch without records gives way.
-        self.epochs.retain(|(other, start)| *other < epoch && *start < offset);
+        self.epochs.retain(|(other, start)| other < epoch && start < offset);
         self.epochs.push((epoch, offset));
     }
 
@@ -249,7 +250,7 @@ impl Log {
             return;
         }
         self.batches.retain(|batch| batch.next <= offset);
-        self.epochs.retain(|(_, start)| *start < offset);
+        self.epochs.retain(|(_, start)| start < offset);
         (self.start, self.end) = (self.start.min(offset), offset);
         self.high_watermark = self.high_watermark.min(offset);
         self.recovery = RecoveryPoint::written_at(self.recovery.in_memory.min(offset));
@@ -262,7 +263,7 @@ impl Log {
         if bugs.has(Mutant::EmptyEpochKept) {
             return;
         }
-        self.epochs.retain(|(_, start)| *start < self.end);
+        self.epochs.retain(|(_, start)| start < self.end);
     }
 
     /// `UnifiedLog#maybeIncrementLogStartOffset`. An open transaction stays open, even if its records are deleted.
@@ -281,7 +282,7 @@ impl Log {
     /// Moves the epoch of the log start offset up to it. Returns true if earlier epochs were dropped.
     fn truncate_epochs_from_start(&mut self) -> bool {
         let Some(first) = self.epochs.iter().rposition(|(_, start)| *start <= self.start) else { return false };
-        self.epochs.drain(..first);
+        self.epochs = self.epochs[first..].iter().copied().collect();
         self.epochs[0].1 = self.start;
         first > 0
     }
@@ -301,7 +302,7 @@ impl Log {
     /// One cleaning round that merges the segments below `bound`. Markers never expire, and there are no tombstones.
     pub(crate) fn clean(&mut self, bound: Offset, rules: Rules, labels: &mut Labels) {
         assert!(self.has_segment_at(bound), "the cleaner rewrites whole segments");
-        let old = self.clone();
+        let old = *self;
         self.batches.retain_mut(|batch| {
             if batch.next > bound {
                 return true;
@@ -376,7 +377,7 @@ impl Log {
         labels.mark_if(start < self.start, Label::StartForgotten);
         self.start = start;
         // The epoch cache and the high watermark have their own files, which may not match the segments.
-        self.epochs.retain(|(_, start)| *start < self.end);
+        self.epochs.retain(|(_, start)| start < self.end);
         self.truncate_epochs_from_start();
         self.set_high_watermark(high_watermark);
         self.rebuild_producers();
@@ -387,7 +388,8 @@ impl Log {
     fn recover(&mut self, start: Offset) {
         let flushed = self.segments.iter().rposition(|one| one.base <= self.recovery.checkpointed).unwrap_or(0);
         let first = self.segments[flushed];
-        for batch in self.batches.clone().into_iter().filter(|batch| batch.base >= first.base) {
+        let batches = self.batches;
+        for batch in batches.iter().copied().filter(|batch| batch.base >= first.base) {
             // It adds only the epochs after the cache's last one.
             if self.latest_epoch() < Some(batch.epoch) {
                 self.assign_epoch(batch.epoch, batch.base);

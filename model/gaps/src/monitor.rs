@@ -1,18 +1,16 @@
 //! The observer of the cluster. It sees each step with its result, and alone writes the [`GhostState`].
 
 use serde::{Deserialize, Serialize};
-use smallvec::SmallVec;
 
 use super::cluster::{Broker, Cluster, Step};
-use super::log::{Batch, Kind, Offset, TRANSACTIONAL};
+use super::log::{Batch, Batches, Kind, Offset, TRANSACTIONAL};
 use super::setting::Bounds;
-use fencepost_engine::copying::clone_by_field;
 
 /// What clients have observed.
-#[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct GhostState {
     /// The batches that a leader's high watermark has passed, as they were then.
-    pub(crate) committed: SmallVec<Batch, 6>,
+    pub(crate) committed: Batches,
     /// The offset of the latest `DeleteRecords` request that the current leader has yet to answer.
     deleting: Offset,
     /// The largest offset for which `DeleteRecords` has succeeded.
@@ -21,8 +19,6 @@ pub(crate) struct GhostState {
     /// The first violation of `log-follows-requests`.
     pub(crate) breach: Option<Breach>,
 }
-
-clone_by_field!(GhostState: deleting, deleted, had_unclean_election, breach; lists: committed);
 
 impl GhostState {
     pub(crate) fn end(&self) -> Offset {

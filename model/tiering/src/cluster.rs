@@ -7,13 +7,13 @@ use super::epochs::{Epoch, Offset};
 use super::expiration::ExpirationTask;
 use super::fetch::Fetcher;
 use super::labels::Label;
-use super::list::List;
 use super::log::{Checkpoint, Kind, Log, Record};
 use super::monitor::GhostState;
 use super::remote::{Remote, SegmentIds, State, Update};
 use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
 use fencepost_engine::copying::clone_by_field;
+use fencepost_engine::parts::list::List;
 
 pub type Broker = u8;
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::list::List;
+use fencepost_engine::parts::list::List;
 
 pub type Offset = u8;
 pub(super) type Epoch = u8;

@@ -26,7 +26,6 @@ pub mod epochs;
 pub(crate) mod expiration;
 pub mod fetch;
 pub mod labels;
-pub(crate) mod list;
 pub mod log;
 mod monitor;
 pub(crate) mod promises;

@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use super::epochs::{Epoch, Epochs, MOST_RECORDS, Offset};
 use super::labels::Label;
-use super::list::List;
 use super::setting::{Context, Mutant};
+use fencepost_engine::parts::list::List;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Kind {

@@ -111,17 +111,41 @@ impl Step {
             | Self::SwitchCopy => None,
         }
     }
+
+    /// True for a periodic step, which can find that there is nothing to do.
+    #[inline]
+    pub(crate) fn may_change_nothing(self) -> bool {
+        matches!(
+            self,
+            Self::Apply(_)
+                | Self::Fetch(_)
+                | Self::Download(_)
+                | Self::Learn(_)
+                | Self::StartTask
+                | Self::StartCopy
+                | Self::FinishCopy
+                | Self::Expire
+                | Self::DeleteRemote
+                | Self::DeleteLocal(_)
+        )
+    }
 }
 
 impl Cluster {
     /// The steps that can happen and that change the state, in ascending order.
     #[must_use]
     pub fn steps(&self, setting: &Setting) -> Steps {
+        let mut steps = self.candidates(setting);
+        steps.retain(|step| !step.may_change_nothing() || self.is_changed_by(setting, *step));
+        steps
+    }
+
+    /// The same, with the steps that change nothing.
+    pub(crate) fn candidates(&self, setting: &Setting) -> Steps {
         let mut steps = self.routine();
         // Local retention can be infinite, so it is not routine.
         steps
             .extend(self.numbered().filter(|(_, one)| one.log.segments.len() > 1).map(|(id, _)| Step::DeleteLocal(id)));
-        steps.retain(|step| self.is_changed_by(setting, *step));
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         self.offer_work(&mut offer);
         self.offer_faults(setting, &mut offer);

@@ -3,6 +3,7 @@
 pub mod breaches;
 pub mod bugs;
 pub mod label_set;
+pub mod list;
 pub mod one_actor;
 pub mod partitions;
 pub mod steps;

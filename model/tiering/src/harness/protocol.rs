@@ -17,7 +17,7 @@ use fencepost_engine::outcome::{Compared, Impact, Role, violates};
 use fencepost_engine::parts::one_actor::step_of;
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
-use fencepost_engine::world::{ActionOf, World, WorldState};
+use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_fixtures::service::Service;
 
 impl Protocol for Tiering {
@@ -156,6 +156,16 @@ impl Shortcuts<Self> for Tiering {
         self.node.handle_in_place(&mut after.actors, step_of(action));
         self.events.record(self, before, action, &after.actors);
         true
+    }
+
+    fn candidates(&self, cluster: &Cluster, actions: &mut Vec<ActionOf<Self>>) -> bool {
+        actions.extend(cluster.candidates(self.setting()).iter().map(|step| Action::Timeout(0, *step)));
+        true
+    }
+
+    #[inline]
+    fn may_change_nothing(&self, action: &ActionOf<Self>) -> bool {
+        step_of(action).may_change_nothing()
     }
 }
 

@@ -22,6 +22,7 @@ use crate::flags::PropertyFlags;
 use crate::hasher::Collector;
 use crate::protocol::Protocol;
 use crate::reads::Piece;
+use crate::shortcuts::Shortcuts;
 use crate::world::{ActionOf, World, WorldState};
 use moves::{Moves, Numbers};
 use path::{Cursor, Path};
@@ -134,13 +135,19 @@ impl<P: Protocol> Expand<Path<WorldState<P>>> for Expander<'_, P> {
         let stays_whole = self.is_queue_short || steps > MOST_STEPS_PER_STATE * nodes.len() + path::LONGEST;
 
         open.of_each(world, &states[..nodes.len()], &mut next.flags);
-        let mut position = next.counts.iter().sum();
+        let mut position: usize = next.counts.iter().sum();
         for (state, path) in states.iter().zip(&paths) {
             actions.clear();
-            world.actions(state, actions);
-            next.counts.push(actions.len());
+            let (shortcuts, first) = (world.protocol.shortcuts(), position);
+            next.counts.push(0);
+            if !shortcuts.candidates(&state.actors, actions) {
+                world.actions(state, actions);
+            }
             for action in &*actions {
                 world.step_into(state, action, after);
+                if shortcuts.may_change_nothing(action) && after.actors == state.actors {
+                    continue;
+                }
                 let set = labels.number(|| world.protocol.labels(state, action, after));
                 space.reduce(after);
                 let key = space.key(after, &mut self.hasher);
@@ -153,6 +160,7 @@ impl<P: Protocol> Expand<Path<WorldState<P>>> for Expander<'_, P> {
                 }
                 position += 1;
             }
+            *next.counts.last_mut().expect("this state has a count") = position - first;
         }
     }
 

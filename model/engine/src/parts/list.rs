@@ -14,24 +14,45 @@ pub struct List<T, const N: usize> {
 }
 
 impl<T: Copy + Default, const N: usize> List<T, N> {
-    pub(crate) fn of(item: T) -> Self {
+    #[inline]
+    pub fn of(item: T) -> Self {
         std::iter::once(item).collect()
     }
 
-    pub(crate) fn push(&mut self, item: T) {
+    #[inline]
+    pub fn push(&mut self, item: T) {
         self.items[usize::from(self.length)] = item;
         self.length += 1;
     }
 
-    pub(crate) fn retain(&mut self, keeps: impl Fn(T) -> bool) {
-        *self = self.iter().copied().filter(|item| keeps(*item)).collect();
+    #[inline]
+    pub fn retain(&mut self, keeps: impl Fn(T) -> bool) {
+        self.retain_mut(|item| keeps(*item));
     }
 
-    pub(crate) fn truncate(&mut self, length: u8) {
+    #[inline]
+    pub fn retain_mut(&mut self, mut keeps: impl FnMut(&mut T) -> bool) {
+        for at in 0..usize::from(std::mem::take(&mut self.length)) {
+            let mut item = self.items[at];
+            if keeps(&mut item) {
+                self.push(item);
+            }
+        }
+    }
+
+    #[inline]
+    pub fn clear(&mut self) {
+        self.length = 0;
+    }
+
+    #[inline]
+    pub fn truncate(&mut self, length: u8) {
         self.length = self.length.min(length);
     }
 
-    pub(crate) fn length(&self) -> u8 {
+    #[inline]
+    #[must_use]
+    pub fn length(&self) -> u8 {
         self.length
     }
 }
@@ -45,8 +66,23 @@ impl<T: Copy + Default, const N: usize> Default for List<T, N> {
 impl<T: Copy + Default, const N: usize> FromIterator<T> for List<T, N> {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
         let mut list = Self::default();
-        items.into_iter().for_each(|item| list.push(item));
+        list.extend(items);
         list
+    }
+}
+
+impl<T: Copy + Default, const N: usize> Extend<T> for List<T, N> {
+    fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
+        items.into_iter().for_each(|item| self.push(item));
+    }
+}
+
+impl<'a, T, const N: usize> IntoIterator for &'a List<T, N> {
+    type Item = &'a T;
+    type IntoIter = std::slice::Iter<'a, T>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.iter()
     }
 }
 
