@@ -18,6 +18,8 @@ import small_batches
 ROOT = Path(__file__).resolve().parents[2]
 MODEL, REPLAYER, PYTHON = "fencepost-model", "fencepost-conformance", f"{shlex.quote(sys.executable)} -B"
 QUESTION = "fencing/fixed/two-members-two-targets"
+REVIEW = "replication/4.4 --rule watermark_check=at-once"
+FIX = "current_epoch=checked-while-behind"
 DRIVERS = ["drivers/python/fencing_functions", "drivers/python/coordinator", "drivers/python/two_replicas"]
 LONG_LOG = """schema: 0
 id: compaction/long
@@ -141,6 +143,13 @@ ROWS: dict[str, Callable[[Path, int], Row | None]] = {
     "model check": sized(f"{MODEL} check --threads 1 {QUESTION}:targets=2:commits={{}}", 1, 2),
     "model stories": sized(f"{MODEL} check --threads 1 {source('model/stories')}{{}}", "/kip-101*", ""),
     "model hunt": sized(f"{MODEL} hunt compaction/4.4 --threads 1 --effort {{}}", 1, 10, exit_code=1),
+    "model hunt --rule": sized(f"{MODEL} hunt {REVIEW} --threads 1 --effort {{}}", 1, 10, exit_code=1),
+    "model hunt --against": sized(f"{MODEL} hunt fencing/4.4 --against {MODEL} --threads 1 --effort {{}}", 1, 10),
+    "model check --rule": sized(f"{MODEL} check KIP-1251 --threads 1 --rule {FIX} --set commits={{}}", 1, 2),
+    "model check --alternatives": by_scale(Row(f"{MODEL} check KIP-279 --threads 1 --alternatives")),
+    "model gallery of a review": by_scale(
+        Row(f"{MODEL} gallery r.json --out out.$$", preparation=f"{MODEL} hunt {REVIEW} --effort 1 --json r.json || :")
+    ),
     "model simulate": sized(f"{MODEL} simulate {QUESTION} --count {{}}", 20, 200),
     "model audit": sized(f"{MODEL} audit {QUESTION} --states {{}}", 1000, 10000),
     "model export": by_scale(*(writing(f"export {ids} --directory") for ids in ("'consumer/lost-*'", "'consumer/*'"))),
