@@ -11,9 +11,11 @@ pub(super) fn title(difference: &Difference, baseline: &str) -> String {
             format!("{} that is {} in {baseline} is now {}", with.noun, without.result, with.result)
         }
         (Some(with), Some(_)) => format!("{} is {}, but not as in {baseline}", with.noun, with.result),
-        (Some(with), None) => format!("{} is now {} where {baseline} does not allow that", with.noun, with.result),
+        (Some(with), None) => {
+            format!("{} can now be {} at a point where it cannot in {baseline}", with.noun, with.result)
+        }
         (None, Some(without)) => {
-            format!("{} is no longer {} where {baseline} allows that", without.noun, without.result)
+            format!("{} can no longer be {} at a point where it can in {baseline}", without.noun, without.result)
         }
         (None, None) => unreachable!("a difference has an output"),
     }
