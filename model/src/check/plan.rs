@@ -218,7 +218,6 @@ impl Plan {
                 let rows: &mut Rows = all.entry(config.instance.name().to_owned()).or_default();
                 rows.shown |= rows_of(table);
                 rows.has_others |= *column == Column::Before;
-                rows.is_latest |= *column == Column::Latest;
             }
         }
         // Another argument can ask for all properties of the same configuration.

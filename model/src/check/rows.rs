@@ -11,8 +11,6 @@ pub(crate) struct Rows {
     pub(crate) shown: u64,
     /// True if the other properties matter unless every row fails, because they can show the bug where no row does.
     pub(crate) has_others: bool,
-    /// True for the latest release, in which most rows hold.
-    pub(crate) is_latest: bool,
 }
 
 impl Rows {

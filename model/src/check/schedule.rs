@@ -229,7 +229,6 @@ impl Job<'_> {
         let options = &Options { limits: memory::with_room(&options.limits), ..options.clone() };
         let (start, earlier) = (Instant::now(), self.result.take().map(|(results, _)| results));
         let rows = method.rows_of(self.reporter.item);
-        let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);
         // The other properties can show a bug that a row does not, but a long search first judges only the rows.
         let has_others = rows.is_some_and(|rows| rows.has_others);
         let is_short = has_others && options.limits.states.is_some();
@@ -237,8 +236,9 @@ impl Job<'_> {
             properties: rows.filter(|_| !is_short).map_or(u64::MAX, |rows| rows.shown),
             stops_at: rows.map_or(0, |rows| rows.shown),
             forgets: rows.is_some(),
-            // A design in which one row fails is likely to fail the others.
-            expects_violations: rows.is_some_and(|rows| !rows.is_latest && has_failed(rows)),
+            // Most rows fail before the KIP.
+            expects_violations: has_others,
+            expected_states: if self.reporter.item.weight == UNKNOWN_SIZE { 0 } else { self.reporter.item.weight },
             spare_threads: Some(spare),
             ..Request::new(&options.limits, &self.reporter)
         };

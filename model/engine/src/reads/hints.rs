@@ -22,6 +22,8 @@ pub struct Hints<P: Protocol> {
     /// The number of first actors between which many different sets of messages can be in flight. Saturation gives each
     /// pair of them a level.
     pub peers: u8,
+    /// Those of the peers that can open another connection, one bit each. Saturation is fastest with them below the others.
+    pub reconnecting: u8,
     /// The properties that [`Protocol::step_violations`] can return, one bit each.
     pub step_properties: u32,
     /// The ids of the properties that hold or fail by the actors' views alone, separated by spaces. If there is one, the
@@ -41,6 +43,7 @@ impl<P: Protocol> Default for Hints<P> {
             progress: |_| 0,
             merge_entries: None,
             peers: 0,
+            reconnecting: 0,
             step_properties: u32::MAX,
             by_actors: "",
             one_by_one: "",

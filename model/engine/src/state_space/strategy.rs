@@ -20,7 +20,7 @@ impl StateSpace {
             && (request.lean || request.forgets || self.is_unlimited)
         {
             survey.is_reduced = true;
-            return reduced.search(request, survey);
+            return reduced.search(&Request { expected_states: 0, ..*request }, survey);
         }
         let forgetful = self.forgetful.as_ref().filter(|_| request.forgets).map(|all| all.space(request.properties));
         let explicit = forgetful.as_deref().unwrap_or(self.explicit.as_ref());
@@ -36,7 +36,7 @@ impl StateSpace {
         // Only the explicit search collects coverage labels, so it must visit at least `label_states` states first.
         let first_states = first_states.max(request.label_states as u64);
         let enough = |survey: &SearchResult| survey.progress.unique > first_states || (request.enough)(survey);
-        explicit.search(&Request { enough: &enough, ..*request }, survey);
+        explicit.search(&Request { enough: &enough, expected_states: 0, ..*request }, survey);
         if survey.cut.is_some() || !forced && (survey.complete || (request.enough)(survey)) {
             return;
         }
@@ -66,7 +66,12 @@ impl StateSpace {
             _ if request.expects_violations => Share::Half,
             _ => Share::Tenth,
         };
-        let task = Task { properties: request.properties, known, forgets: request.forgets };
+        let task = Task {
+            properties: request.properties,
+            known,
+            forgets: request.forgets,
+            stops_early: request.stops_at != 0,
+        };
         let mut search = || symbolic.run(task, &portion, &limits, request.observer, &mut findings, &mut found);
         let cut = match scout.zip(request.spare_threads) {
             Some((scout, spare)) => scout.beside(spare, search),

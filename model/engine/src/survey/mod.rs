@@ -77,6 +77,8 @@ pub struct Request<'a> {
     pub stops_at: u64,
     /// True if those properties are likely to fail. The search for counterexamples then gets half of the work.
     pub expects_violations: bool,
+    /// The number of states that the explicit search is expected to visit, or 0. Its table then need not grow.
+    pub expected_states: u64,
     /// The number of idle threads. The pass borrows them for one batch at a time.
     pub spare_threads: Option<&'a AtomicUsize>,
     pub strategy: Strategy,
@@ -100,6 +102,7 @@ impl<'a> Request<'a> {
             enough: &|_| false,
             stops_at: 0,
             expects_violations: false,
+            expected_states: 0,
             spare_threads: None,
             strategy: Strategy::Explicit,
             lean: false,

@@ -19,7 +19,7 @@ use super::{Request, SearchResult, Searchable};
 use crate::effort;
 use crate::flags::PropertyFlags;
 use crate::flags::ones;
-use crate::limits::{Progress, StopReason};
+use crate::limits::{Limits, Progress, StopReason};
 
 /// States per task: few enough for their successors to stay in the processor's cache.
 const TASK_STATES: usize = 256;
@@ -29,6 +29,8 @@ const THREAD_TASKS: usize = 32;
 const AHEAD: usize = 24;
 /// States between two checks of the memory.
 const WATCH_STATES: u32 = 16_384;
+/// The table starts with room for at most one state per this many bytes of the memory limit.
+const RESERVED_SHARE: u64 = 100;
 /// States have 32-bit numbers. This leaves room for the last batch.
 const MOST_STATES: u64 = 4_000_000_000;
 
@@ -70,7 +72,7 @@ pub(super) fn run<'a, N: Clone + Send>(
     request: &Request<'_>,
     survey: &mut SearchResult,
 ) {
-    let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new(has_budgets)).collect();
+    let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new(has_budgets, first_room(request) / SHARDS)).collect();
     shards[Mixed::of(key).shard()].insert(Mixed::of(key));
     survey.progress = Progress { unique: 1, generated: 1, depth: 0 };
     let (mut level, mut deeper) = (Level::from([vec![initial]]), Level::new());
@@ -117,6 +119,13 @@ pub(super) fn run<'a, N: Clone + Send>(
         }
     }
     survey.complete = level.is_empty();
+}
+
+/// The states for which the table has room from the start. A search that a limit may end gets no more than it can use.
+fn first_room(request: &Request<'_>) -> usize {
+    let Limits { states, memory_bytes, .. } = request.limits;
+    let limits = [*states, memory_bytes.map(|bytes| bytes / RESERVED_SHARE)];
+    limits.into_iter().flatten().fold(request.expected_states, u64::min).try_into().unwrap_or(0)
 }
 
 /// Moves states from the front of the level into tasks, whose buffers are reused.

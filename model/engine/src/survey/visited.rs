@@ -99,10 +99,11 @@ pub(super) fn with_budgets(hash: u64, budgets: u64) -> Key {
 }
 
 impl Shard {
-    pub(super) fn new(has_budgets: bool) -> Self {
+    /// It has room for about `keys`, and for the few more that chance gives one shard.
+    pub(super) fn new(has_budgets: bool, keys: usize) -> Self {
         let others =
             if has_budgets { Others::WithBudgets(HashTable::new()) } else { Others::Exact(HashSet::default()) };
-        Self { segments: segments(1), used: 0, others }
+        Self { segments: segments(1 + (keys + keys / 8) / SEGMENT_KEYS), used: 0, others }
     }
 
     /// Starts to load the bucket that [`Self::insert`] will read, and its neighbour if many buckets are full.
@@ -190,14 +191,14 @@ mod tests {
     #[test]
     fn each_key_is_new_exactly_once_whatever_its_width() {
         let keys = || (0..50_000_u128).chain((1..5000).flat_map(|number| [number << 50, number << 70 | 1]));
-        let mut shard = Shard::new(false);
+        let mut shard = Shard::new(false, 0);
         assert!(keys().all(|key| shard.insert(Mixed::of(key))));
         assert!(keys().all(|key| !shard.insert(Mixed::of(key))));
     }
 
     #[test]
     fn a_key_with_budgets_is_new_unless_an_earlier_one_had_at_least_as_much_of_each() {
-        let mut shard = Shard::new(true);
+        let mut shard = Shard::new(true, 0);
         let keys = [(1, 0x21), (1, 0x21), (1, 0x11), (1, 0x12), (1, 0x02), (1, 0x22), (2, 0x00), (2, 0x70), (2, 0x07)];
         let new = keys.map(|(hash, budgets)| shard.insert(Mixed::of(with_budgets(hash, budgets))));
         assert_eq!(new, [true, false, false, true, false, true, true, true, true]);

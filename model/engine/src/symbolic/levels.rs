@@ -45,8 +45,8 @@ pub(super) fn read_by<P: Reads>(protocol: &P, id: u8) -> Option<u8> {
 }
 
 /// Orders the actors into the levels of the decision diagram. A step changes only its own level and those below, so an
-/// actor comes before those that read it.
-pub(super) fn order<P: Reads>(protocol: &P) -> Result<Vec<u8>, &'static str> {
+/// actor comes before those that read it. The actors in `late`, which has one bit for each, come as low as they can.
+pub(super) fn order<P: Reads>(protocol: &P, late: u8) -> Result<Vec<u8>, &'static str> {
     let ids = (0..).take(protocol.actors().len());
     if protocol.actors().len() < 2 {
         return Err("it has only one actor");
@@ -59,7 +59,7 @@ pub(super) fn order<P: Reads>(protocol: &P) -> Result<Vec<u8>, &'static str> {
     let mut order = Vec::new();
     let placeable =
         |order: &[u8], id: &u8| !order.contains(id) && read_by(protocol, *id).is_none_or(|read| order.contains(&read));
-    while let Some(id) = ids.clone().find(|id| placeable(&order, id)) {
+    while let Some(id) = ids.clone().filter(|id| placeable(&order, id)).min_by_key(|id| late >> id & 1) {
         order.push(id);
     }
     if order.len() == protocol.actors().len() { Ok(order) } else { Err("its actors' timers read each other") }

@@ -5,7 +5,7 @@
 //! out, so the counts equal those of the explicit search. There is one exception: a violation by a step that reads a
 //! second actor is found afterwards, so the states that follow it do not record it in `WorldState::violated`.
 //!
-//! Saturation says nothing about the properties until it ends. So the breadth-first search starts first, and keeps a
+//! Saturation gives no counterexample. So the breadth-first search starts first, and keeps a
 //! share of the time afterwards. It reports a shallow violation long before the state space is complete.
 //!
 //! | module | subject |
@@ -15,6 +15,7 @@
 //! | `actors` | numbers the protocol's states and events, and calls its functions |
 //! | `values` | the value of one level, and what a step does to each level |
 //! | `saturation` | all reachable states |
+//! | `preview` | looks for a violation before saturation has ended |
 //! | `judge` | evaluates the properties once per combination of views |
 //! | `focus` | does that with fewer combinations, if the wanted properties read little |
 //! | `shortest` | a breadth-first search on sets, for the counterexamples |
@@ -29,6 +30,7 @@ mod focus;
 mod judge;
 mod levels;
 mod memory;
+mod preview;
 mod saturation;
 mod shortest;
 mod values;
@@ -85,6 +87,8 @@ pub(crate) struct Task {
     pub(crate) known: PropertyFlags,
     /// See `Request::forgets`.
     pub(crate) forgets: bool,
+    /// True if the search ends once each property has a counterexample, so that saturation may be left unfinished.
+    pub(crate) stops_early: bool,
 }
 
 /// What the symbolic search has established.
@@ -115,7 +119,7 @@ enum Stop {
 impl Symbolic {
     /// The error says why the search does not apply.
     pub(crate) fn new<P: Reads>(protocol: &P) -> Result<Self, &'static str> {
-        let (order, protocol) = (levels::order(protocol)?, protocol.clone());
+        let (order, protocol) = (levels::order(protocol, 0)?, protocol.clone());
         // An actor whose timers read another has a whole copy of it, unless only a list of entries is shared.
         let pays = order.len() > 2 && (P::PRUNES || order.iter().all(|id| levels::read_by(&protocol, *id).is_none()));
         let hints = protocol.hints();
@@ -123,8 +127,10 @@ impl Symbolic {
         let [by_actors, one_by_one] = [hints.by_actors, hints.one_by_one].map(|ids| bits_of(&protocol, ids));
         let conditions = flags_for(&protocol, 0).applied;
         let (peers, step_properties) = (hints.peers, hints.step_properties.into());
+        let with_channels = levels::with_channels(&levels::order(&protocol, hints.reconnecting)?, peers);
+        let without_channels = levels::with_channels(&order, 0);
         let start = move |Kind { kept_for, is_lean, has_channels }| {
-            let levels = levels::with_channels(&order, if has_channels { peers } else { 0 });
+            let levels = if has_channels { with_channels.clone() } else { without_channels.clone() };
             let forgetter = kept_for.and_then(|properties| Forgetter::new(&protocol, properties));
             Box::new(Typed::new(World::new(protocol.clone()), levels, forgetter, is_lean)) as _
         };
@@ -149,7 +155,7 @@ impl Symbolic {
     /// search is lean if `findings.lean` is set, and `findings.progress` starts as that of the explicit search.
     pub(crate) fn run(
         &self,
-        Task { properties, known, forgets }: Task,
+        Task { properties, known, forgets, stops_early }: Task,
         share: &dyn Fn() -> Share,
         limits: &Limits,
         observer: &dyn Observer,
@@ -172,6 +178,7 @@ impl Symbolic {
         (search.early, search.open, search.share) = (Some(breadth()), properties & !known.failed, share);
         (search.least_states, search.progress.depth) = (findings.progress.unique, findings.progress.depth);
         (search.step_properties, search.focus) = (self.step_properties, focus);
+        search.preview_at = stops_early.then_some(preview::FIRST_WORK);
         // The data that other properties' antecedents read may be forgotten.
         let antecedents = if forgets { properties & !self.conditions & !known.applied } else { !self.conditions };
         let result = search.decide(properties, [antecedents, self.conditions], findings).and_then(|wide| {
@@ -219,6 +226,10 @@ struct Search<'a> {
     other_states: u64,
     /// The value of `diagram.work` at which the limits are checked next.
     watch_at: u64,
+    /// The same for the next look at the states that saturation has so far, if a violation can end the search.
+    preview_at: Option<u64>,
+    /// The value of the top level whose suffixes are being saturated.
+    top_value: u32,
 }
 
 impl<'a> Search<'a> {
@@ -242,6 +253,8 @@ impl<'a> Search<'a> {
             least_states: 0,
             other_states: 0,
             watch_at: 0,
+            preview_at: None,
+            top_value: 0,
         }
     }
 

@@ -34,7 +34,7 @@ struct Growing {
 /// The set of lower-level states that occur with a value in the node that is being saturated at its level.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Suffixes {
-    child: Node,
+    pub(super) child: Node,
     is_queued: bool,
 }
 
@@ -85,7 +85,11 @@ impl Search<'_> {
             #[expect(clippy::cast_possible_truncation, reason = "the cast selects bits")]
             let value = key as u32;
             self.tick()?;
+            if self.is_preview_due(level) {
+                self.preview(level, &growing.values)?;
+            }
             if level == 0 {
+                self.top_value = value;
                 self.other_states = self.progress.unique - counted.get(&value).copied().unwrap_or(0_u64);
             } else if level == 1 && self.diagram.work >= count_at {
                 let counts = growing.values.iter().map(|value| self.diagram.count(self.growing[*value as usize].child));

@@ -14,7 +14,8 @@ const RESERVE_BYTES: usize = 8 << 20;
 /// The judge allocates this much for each value at once.
 const JUDGE_BYTES: usize = 8;
 
-/// The part of the work that the breadth-first search gets after its head start.
+/// The part of the work that the breadth-first search gets after its head start. With previews, a tenth becomes a fortieth
+/// until one of them has a violation.
 #[derive(Clone, Copy)]
 pub(crate) enum Share {
     Tenth,
@@ -52,10 +53,14 @@ impl Search<'_> {
     }
 
     fn breadth_budget(&self) -> u64 {
+        let (work, has_previews) = (self.diagram.work, self.preview_at.is_some());
         match (self.share)() {
-            Share::Tenth => HEAD_START + self.diagram.work / 10,
-            Share::Half => HEAD_START + self.diagram.work,
             Share::All => u64::MAX,
+            _ if has_previews && self.open & !self.proven == 0 => u64::MAX,
+            Share::Half => HEAD_START + work,
+            Share::Tenth if has_previews && self.open & self.proven != 0 => HEAD_START + work,
+            Share::Tenth if has_previews => HEAD_START / 8 + work / 40,
+            Share::Tenth => HEAD_START + work / 10,
         }
     }
 

@@ -40,8 +40,13 @@ pub(in crate::harness) const BY_ACTORS: &str = "P1a P1b P1c P1d P2a P2b P3 P4b P
 /// Only a crash or a timeout leaves messages of several connections in flight. Without one, levels for them cost more than
 /// they save.
 pub(in crate::harness) fn peers(bounds: &Bounds) -> u8 {
-    let mut faults = bounds.crashes.iter().zip(bounds.fails).take(bounds.brokers.into());
-    if faults.any(|(crashes, fails)| *crashes > 0 || fails > 0) { bounds.brokers } else { 0 }
+    if reconnecting(bounds) == 0 { 0 } else { bounds.brokers }
+}
+
+/// The brokers that can crash or time out, one bit each.
+fn reconnecting(bounds: &Bounds) -> u8 {
+    let can_reconnect = |id: &u8| bounds.crashes[usize::from(*id)] > 0 || bounds.fails[usize::from(*id)] > 0;
+    (0..bounds.brokers).filter(can_reconnect).map(|id| 1 << id).sum()
 }
 
 /// Combines an actor's counters that only rise into one measure of progress, with the slowest counter first.
@@ -128,6 +133,7 @@ impl Reads for Replication {
             progress,
             merge_entries: Some(merge_entries),
             peers: peers(&self.setting.bounds),
+            reconnecting: reconnecting(&self.setting.bounds),
             step_properties: STEP_PROPERTIES,
             by_actors: BY_ACTORS,
             one_by_one: "",
