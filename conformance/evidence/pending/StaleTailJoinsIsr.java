@@ -2,6 +2,8 @@ import harness.Network.Hold;
 import harness.Scenario;
 import harness.Topic;
 import harness.Wait;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -23,7 +25,10 @@ public final class StaleTailJoinsIsr extends Scenario {
         busy.writeToLeader("stale", "value");
         // The high watermark is checkpointed meanwhile.
         Thread.sleep(1000);
+        Path disk = idle.log(2).orElseThrow().folder().getParent();
         cluster.crash(2);
+        // A broker in this JVM flushes its logs when it stops. A killed one would have no recovery point for them.
+        Files.delete(disk.resolve("recovery-point-offset-checkpoint"));
         fetches.drop();
         cluster.network.reconnect(2);
         busy.await("broker 1 leads", state -> state.leader() == 1);
