@@ -4724,7 +4724,7 @@ steps:
 ---
 schema: 1
 id: replication/kip-279-with-equal-end-lags/general-f3a2b0b3/p7a
-title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end'
+title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end, and every move between disks has ended'
 protocol: replication
 variant: kip-279
 mutant: equal-end-lags
