@@ -41,7 +41,9 @@ def rejected(program: str, model: str) -> Iterator[Change]:
         if protocol != model:
             continue
         # Its flaw is a violation that `--alternatives` shows, and that the fixed variant lacks within the same bounds.
-        own, fixed = (violates(program, f"{model}/{one}/{bounds}", proposal.get("property", "")) for one in (design, FIXED))
+        own, fixed = (
+            violates(program, f"{model}/{one}/{bounds}", proposal.get("property", "")) for one in (design, FIXED)
+        )
         harm = "violates" if own and not fixed else None
         if mutant:
             yield Change(name, Design(model, variant, (), mutant), harm, may_add=True)
