@@ -7,16 +7,19 @@ const fs = require("node:fs");
 const os = require("node:os");
 const { createInterface } = require("node:readline");
 const { after, before } = require("node:test");
-const { chromium, firefox } = require("playwright-core");
+const { chromium } = require("playwright-core");
+// Later releases send a command for the colour scheme that Firefox 157 does not know yet.
+const { firefox } = require("playwright-for-firefox");
 
 let browser;
+const others = [];
 
 const { CHROMIUM, FIREFOX } = process.env;
 // This channel drives an unmodified Firefox, through WebDriver BiDi.
-const launch = () => (FIREFOX ? firefox.launch({ channel: "moz-firefox", executablePath: FIREFOX }) : chromium.launch({ executablePath: CHROMIUM }));
+const launch = (firefoxUserPrefs) => (FIREFOX ? firefox.launch({ channel: "moz-firefox", executablePath: FIREFOX, firefoxUserPrefs }) : chromium.launch({ executablePath: CHROMIUM }));
 
 before(async () => (browser = await launch()));
-after(() => browser.close());
+after(() => Promise.all([browser, ...others].map((one) => one.close())));
 
 /** Starts `explore` in a directory whose `ui` folder would break the page if it were served. */
 async function explore(t, ...args) {
@@ -44,7 +47,10 @@ async function explore(t, ...args) {
  * only a script's error counts. The other options are those of Playwright's page.
  */
 async function withPage(url, use, { failedRequests = false, ...options } = {}) {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, ...options });
+  // Firefox takes its colour scheme only from a preference.
+  const dark = FIREFOX && options.colorScheme === "dark" ? await launch({ "layout.css.prefers-color-scheme.content-override": 0 }) : undefined;
+  if (dark) others.push(dark);
+  const page = await (dark ?? browser).newPage({ viewport: { width: 1366, height: 768 }, ...options });
   page.setDefaultTimeout(60_000);
   const problems = [];
   page.on("console", (message) => message.type() === "error" && !failedRequests && problems.push(message.text()));

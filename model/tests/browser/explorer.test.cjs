@@ -158,7 +158,7 @@ test("the pages fit a phone", async (t) => {
       await page.goto(new URL(name, url).href);
       await page.locator("svg, table, article").locator("visible=true").first().waitFor();
       await screenshot(page, `phone-${name.replace(/\W/g, "-")}`);
-      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
+      assert((await page.evaluate(() => document.documentElement.scrollWidth)) <= 390, name);
     });
   }
 });

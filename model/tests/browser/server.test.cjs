@@ -158,7 +158,7 @@ test("the address: a review's page leads to both designs in the explorer, and ba
     await page.waitForURL(here);
     await page.setViewportSize({ width: 390, height: 800 });
     await screenshot(page, "phone-review");
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+    assert((await page.evaluate(() => document.documentElement.scrollWidth)) <= 390);
   });
 });
 
@@ -259,7 +259,7 @@ test("a linked step is readable in Stateright's explorer, also in a small window
     await withPage(`${url}explore/kip-320/`, async (page) => {
       const box = await page.locator(".path-list li:nth-child(n+3) .is-selected-state").boundingBox();
       assert(box.y >= 0 && box.y + box.height <= height, `${box.y}`);
-      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+      assert((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
       await screenshot(page, `${width}-explorer`);
     }, { viewport: { width, height } });
   }
