@@ -125,6 +125,7 @@ pub(super) struct Arguments {
 struct Task {
     hunted: Hunted,
     effort: Option<u64>,
+    is_second: bool,
 }
 
 /// The ends of the process's one time limit. `None` is too far away to reach.
@@ -201,15 +202,19 @@ impl Arguments {
         let mut tasks = Vec::new();
         for mut hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
             if !self.more_events {
-                tasks.push(Task { hunted, effort });
+                tasks.push(Task { hunted, effort, is_second: false });
                 continue;
             }
             let half = effort.map(|effort| effort.div_ceil(2));
             if let Some(more) = hunted.with_more_events(registry)? {
-                tasks.extend([Task { hunted, effort }, Task { hunted: more, effort: half }]);
+                tasks.extend([
+                    Task { hunted, effort, is_second: false },
+                    Task { hunted: more, effort: half, is_second: true },
+                ]);
             } else {
                 // A model without such events gets the second hunt's effort in its only one.
-                tasks.push(Task { hunted, effort: effort.zip(half).map(|(effort, half)| effort + half) });
+                let effort = effort.zip(half).map(|(effort, half)| effort + half);
+                tasks.push(Task { hunted, effort, is_second: false });
             }
         }
         Ok(tasks)
@@ -290,7 +295,7 @@ impl Arguments {
 
     fn prepare<'a>(
         &self,
-        Task { hunted, effort }: &Task,
+        Task { hunted, effort, is_second }: &Task,
         deadline: Option<Instant>,
         registry: &'a Registry,
     ) -> Result<(Hunt<'a>, Limits), CliError> {
@@ -309,6 +314,7 @@ impl Arguments {
             refuses_losses: hunted.refuses_losses,
             untested: hunted.untested.clone(),
             further_events: hunted.further_events.clone(),
+            is_second: *is_second,
         };
         let hunt = Hunt::new(registry, question, options)
             .map_err(|error| with_meant_keys(error, &hunted.question, registry))?;

@@ -113,6 +113,8 @@ pub(crate) struct Options {
     pub(crate) untested: Vec<String>,
     /// The pins with which a second hunt of the design follows.
     pub(crate) further_events: Vec<(String, String)>,
+    /// True for that second hunt. The first has had the time to decide most fixes.
+    pub(crate) is_second: bool,
 }
 
 #[cfg(test)]

@@ -49,7 +49,11 @@ impl Hunt<'_> {
             None => (left / DECIDING_SHARE).max(DECIDING_TIME),
         };
         // A hunt that has ended early claims no fix.
-        let crediting = if is_whole { deciding } else { Duration::ZERO };
+        let crediting = match self.options.effort {
+            _ if !is_whole => Duration::ZERO,
+            Some(effort) if self.options.is_second => effort,
+            _ => deciding,
+        };
         let untimed = Limits { deadline: None, ..limits.clone() };
         let (fixed, decided) = effort::measured(|| self.compare_with(baseline, crediting, deciding, &untimed));
         let equal_events = if is_whole { self.compare_in_time(baseline) } else { None };

@@ -7,6 +7,7 @@ use std::fmt::Write;
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
+use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, RenderError};
 
 use super::steps::first_violations;
@@ -91,4 +92,11 @@ pub(crate) fn ending(instance: &dyn ModelInstance, path: &Indices) -> Result<Str
         actions => format!("the next --step can be:{}", listed(actions)),
     };
     Ok(format!("\nAfter --path {path}, {next}\n"))
+}
+
+/// The user's changes as the flags of `show`, each after a space.
+pub(crate) fn flags(changes: Option<&Question>) -> String {
+    let bounds = changes.iter().flat_map(|all| &all.bounds);
+    let bounds = bounds.map(|(key, value)| format!(" --set {}", quoted(&format!("{key}={value}"))));
+    bounds.chain(changes.filter(|all| all.unconditional).map(|_| " --unconditional".to_owned())).collect()
 }

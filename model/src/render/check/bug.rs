@@ -4,7 +4,6 @@ use std::fmt::Write;
 
 use fencepost_bugs::{Cost, KafkaRelease, Status};
 use fencepost_engine::program;
-use fencepost_registry::config::Question;
 use indexmap::{IndexMap, IndexSet};
 
 use super::comparison;
@@ -14,7 +13,7 @@ use crate::cause::Length;
 use crate::check::outcome::{CheckResult, Run};
 use crate::check::progress::short;
 use crate::render::bug::{run_or_read, withdrawal};
-use crate::render::scenario::quoted;
+use crate::render::scenario::{flags, quoted};
 use crate::render::text::{covered, first_of, hanging, paragraph};
 use crate::route::{Column, Comparison, NamedBug, Table, inflected, not_tried, releases_and_fix, total, tried};
 
@@ -357,11 +356,4 @@ impl<'a> Compared<'a> {
         };
         comparison::title(filled.runs[0].1) + &filled.runs.windows(2).map(of_pair).collect::<String>()
     }
-}
-
-/// The user's changes as the flags of `show`, each after a space.
-pub(super) fn flags(changes: Option<&Question>) -> String {
-    let bounds = changes.iter().flat_map(|all| &all.bounds);
-    let bounds = bounds.map(|(key, value)| format!(" --set {}", quoted(&format!("{key}={value}"))));
-    bounds.chain(changes.filter(|all| all.unconditional).map(|_| " --unconditional".to_owned())).collect()
 }

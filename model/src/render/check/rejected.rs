@@ -4,11 +4,11 @@ use std::fmt::Write;
 
 use fencepost_engine::program;
 
-use super::bug::flags;
 use super::grid::cell;
 use crate::cause::{harm_rank, rejected_in};
 use crate::check::outcome::{CheckResult, Run};
 use crate::compare::Effect;
+use crate::render::scenario::flags;
 use crate::render::text::hanging;
 use crate::route::{Comparison, Rejected};
 
