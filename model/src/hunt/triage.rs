@@ -264,6 +264,11 @@ impl Found {
             })
     }
 
+    /// True if the change is known to add this cause, with a harm that is at least as bad.
+    fn has_added(&self, guess: &Cause, case: &Case) -> bool {
+        self.entry(&name(guess, case)).is_some_and(|entry| entry.is_added() && entry.harm().1 <= harm(guess, case))
+    }
+
     /// False if the violation would not improve an entry. Its cause is only a guess, so some repeats count as news.
     fn is_news(&mut self, guess: &Cause, case: &Case) -> bool {
         let name = name(guess, case);
@@ -361,7 +366,7 @@ impl Hunt<'_> {
         let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
         let guessed = name(&guess, &case);
         self.note_property(&guess, &case, &[], Care::Brief);
-        if self.found().entry(&guessed).is_some_and(Entry::is_added) {
+        if self.found().has_added(&guess, &case) {
             return;
         }
         if let Some(added) = self.beyond_baseline(&case).and_then(|own| self.added(&own, Care::Brief)) {
@@ -385,7 +390,7 @@ impl Hunt<'_> {
         let guess = self.guess(case, applied);
         let guessed = name(&guess, case);
         self.note_property(&guess, case, applied, Care::Full);
-        if !self.found().entry(&guessed).is_some_and(Entry::is_added)
+        if !self.found().has_added(&guess, case)
             && let Some(own) = self.beyond_baseline(case)
             && self.found().is_due(format!("{guessed} beyond the baseline"), case)
             && let Some(added) = self.added(&own, Care::Full)

@@ -51,6 +51,13 @@ fn without_the_mark_a_move_between_disks_loses_a_record_unless_the_swap_compares
 }
 
 #[test]
+fn a_review_shows_the_loss_of_a_cause_that_also_stalls() {
+    let (code, text) = Folder::new().run("hunt replication/4.4 --rule KAFKA-18477=applied --effort 1");
+    assert_eq!(code, 1, "{text}");
+    assert!(text.contains("FAIL  Added: no-acked-record-lost is violated"), "{text}");
+}
+
+#[test]
 fn without_the_mark_a_move_between_disks_stalls_unless_an_unknown_epoch_is_removed() {
     let change = "--rule KAFKA-18477=applied --rule future_swap=end-offset-and-epoch";
     assert!(!keeps("replicas-catch-up", STALLED_MOVE, change));
