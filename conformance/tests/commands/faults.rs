@@ -53,6 +53,21 @@ fn truncating_to_the_high_watermark_in_a_restart_breaks_kip_101() {
 }
 
 #[test]
+fn a_driver_that_has_stopped_a_replica_must_start_it() {
+    let start = "case {\"start\": start}:";
+    let skips_power_loss = (start, "case {\"start\": start} if \"keep\" not in start:");
+    let text = changed(REPLICAS, &[skips_power_loss]).run(&format!("{TEST} {DRIVER}"), 2);
+    assert_contains(&text, "`start`");
+}
+
+#[test]
+fn a_position_from_an_earlier_leadership_is_not_excused_as_kafkas_bug() {
+    let sandbox = changed(REPLICAS, &[("{member: 0 for", "{member: self.positions.get(member, 0) for")]);
+    let text = sandbox.run(&format!("{TEST} {DRIVER} --compatible-with kafka-4.4"), 1);
+    assert_contains(&text, "although B lacks it");
+}
+
+#[test]
 fn acting_on_a_stale_message_breaks_kip_320() {
     let sandbox = changed(REPLICAS, &[IGNORES_EPOCHS]);
     assert_eq!(kips(&sandbox, "--expect known.yaml --update-expect", 3)[2], "broken");

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::PendingChange;
 use fencepost_bugs::Status;
 use fencepost_engine::keys::About;
 use fencepost_fixtures::program::{Encoding, decode, printable, read_bytes};
@@ -20,6 +21,7 @@ use crate::bugs::Match;
 use crate::embedded::Model;
 use crate::error::CliError;
 use crate::render::unmodelled::mentions;
+use crate::request::advice;
 use crate::request::limits::CUT_SHORT;
 use crate::route::kafka_bugs_named;
 use crate::settings::{Setting, Version};
@@ -147,6 +149,7 @@ impl Arguments {
                         "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
                     )
                 }
+                None if let Some(change) = PendingChange::named(&text) => advice::pending(&text, change),
                 None if is_name => {
                     UnknownName::new("finding", &text, Bug::all().map(|bug| bug.name.to_owned())).to_string()
                 }

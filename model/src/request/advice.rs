@@ -5,6 +5,7 @@ use std::path::Path;
 use clap::error::{ContextKind, ErrorKind};
 use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::PendingChange;
 use fencepost_engine::harness::LATEST_STARTER;
 use fencepost_engine::program;
 use fencepost_fixtures::corpus;
@@ -93,6 +94,14 @@ pub(crate) fn message(error: &CliError, registry: &Registry) -> String {
     meaning.unwrap_or_else(|| error.to_string())
 }
 
+/// Leads from the ticket or the pull request of an unreleased change to its review.
+pub(crate) fn pending(word: &str, change: &PendingChange) -> String {
+    let (program, model, pull_request) = (program(), &change.protocol, change.pull_request);
+    format!(
+        "`{word}` is a change that Kafka has not released. Review it with `{program} hunt {model}/latest --rule PR-{pull_request}=applied`"
+    )
+}
+
 /// What a word is, if it is no configuration.
 pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
     let (program, has_kafka) = (program(), registry.protocols.iter().any(|entry| entry.shipped.is_some()));
@@ -102,6 +111,9 @@ pub(crate) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         return Some(format!(
             "`{word}` is a release. Name a model too, as in `{model}/{word}`, or use `{program} findings --release {word}`"
         ));
+    }
+    if has_kafka && let Some(change) = PendingChange::named(word) {
+        return Some(pending(word, change));
     }
     if has_kafka && matches!(word.split('/').next(), Some("stories" | "story")) {
         let stories: IndexSet<_> = Bug::past().flat_map(stories_of).collect();

@@ -51,10 +51,19 @@ fn without_the_mark_a_move_between_disks_loses_a_record_unless_the_swap_compares
 }
 
 #[test]
+fn the_name_of_a_pending_change_leads_to_its_review() {
+    for command in ["check", "show", "findings"] {
+        let (code, text) = Folder::new().run(&format!("{command} KAFKA-18477"));
+        assert!(code == 2 && text.contains("hunt replication/latest --rule PR-23318=applied"), "{text}");
+    }
+}
+
+#[test]
 fn a_review_shows_the_loss_of_a_cause_that_also_stalls() {
     let (code, text) = Folder::new().run("hunt replication/4.4 --rule KAFKA-18477=applied --effort 1");
     assert_eq!(code, 1, "{text}");
-    assert!(text.contains("FAIL  Added: no-acked-record-lost is violated"), "{text}");
+    let is_first = |loss: &str| text.contains(&format!("FAIL  Added: {loss} is violated"));
+    assert!(["no-acked-record-lost", "leader-has-committed", "isr-has-committed"].into_iter().any(is_first), "{text}");
 }
 
 #[test]

@@ -227,10 +227,8 @@ impl Play<'_> {
         };
         let name = operation.name();
         match answered {
-            // A driver may declare `restart` for its log alone.
-            Answered::Skipped(why)
-                if matches!(operation, Operation::Stop(_) | Operation::Crash(_) | Operation::Start(_)) =>
-            {
+            // A driver may declare `restart` for its log alone. One that has stopped a replica must also start it.
+            Answered::Skipped(why) if matches!(operation, Operation::Stop(_) | Operation::Crash(_)) => {
                 self.played.skipped.insert(format!("`{name}`: {why}"));
                 Err(Stop::Over)
             }

@@ -57,6 +57,27 @@ fn records_before_metadata() -> Vec<Step> {
     start([election, stale_write, WRITE, Step::CatchUp(B), Step::Crash(B), stale])
 }
 
+/// A knows that B has its second record. Both remove that record under C, and A then leads again.
+fn old_position() -> Vec<Step> {
+    let truncation = [WRITE, exchange(B), exchange(B), Step::elect(C), Step::CatchUp(B), Step::CatchUp(A)];
+    start(truncation.into_iter().chain([Step::elect(A), WRITE, Step::CatchUp(C)]))
+}
+
+/// B gets one record twice, and A writes another before B can find that out.
+fn repeated_records() -> Vec<Step> {
+    let repeated = Step::Exchange { follower: B, with: Some(A), delay: None, duplicate: true };
+    vec![
+        Step::elect(A),
+        Step::Learn(B),
+        WRITE,
+        repeated,
+        Step::DeliverAll {},
+        WRITE,
+        Step::CatchUp(B),
+        Step::CatchUp(C),
+    ]
+}
+
 /// The scenarios from the texts of KIP-101, KIP-279 and KIP-320, by name.
 pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<Step>)> {
     use Step::{CatchUp, Crash, Learn, PowerLoss, Restart};
@@ -82,6 +103,8 @@ pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<St
         ("kip-320-late-records", [half_copied(), vec![elect(C), WRITE, CatchUp(B), deliver_all(), WRITE]].concat()),
         ("kip-279-interrupted-truncation", interrupted_truncation()),
         ("kip-320-early-records", early_records()),
+        ("kip-320-old-position", old_position()),
+        ("kip-320-repeated-records", repeated_records()),
         ("kip-320-late-high-watermark", [acknowledged(), vec![elect(B), Learn(C), deliver_all()]].concat()),
     ];
     if features.contains(&Feature::Restart) {

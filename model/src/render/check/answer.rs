@@ -54,6 +54,7 @@ impl<'a> Answer<'a> {
         match self.run.judged.untested {
             Some(_) => "ERROR",
             None if self.run.passes() => "PASS",
+            None if self.run.counted().cut.is_some() && self.run.paths().next().is_none() => "ERROR",
             None => "FAIL",
         }
     }
