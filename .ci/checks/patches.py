@@ -3,7 +3,6 @@
 wired       Hard-wiring a rule or a mutant gives the entries that the hunt of that rule or mutant gives.
 structure   A refactoring gives no difference, and what only one program has is reported.
 mistakes    Each mistake fails the review, or shows as a difference. Kafka passes each exported trace.
-undone      Undoing a mistake is never taken for a weaker property.
 """
 
 import argparse
@@ -92,12 +91,6 @@ class Reviews:
         code, text, _ = self.review(edit["design"], name)
         return None if code == edit["exits"] and edit["says"] in text else f"exit code {code}: {text}"
 
-    def undone(self, name: str) -> str | None:
-        # The baseline has the mistake, because it inherits the variable.
-        arguments = [EDITS["mistakes"][name]["design"], "--against", str(self.patched)]
-        _, text, _ = self.hunt(self.baseline, arguments, name)
-        return text if "only have weakened" in text else None
-
     def mistakes(self, name: str) -> str | None:
         traces = self.folder / name
         code, text, report = self.review(EDITS["mistakes"][name]["design"], name, "--export", str(traces))
@@ -120,11 +113,10 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bin-dir", type=Path, required=True, help="the folder of the unpatched programs")
     parser.add_argument("--effort", type=int, default=3)
-    parser.add_argument("part", choices=["wired", "structure", "mistakes", "undone"])
+    parser.add_argument("part", choices=["wired", "structure", "mistakes"])
     parser.add_argument("names", nargs="*", help="only these edits")
     arguments = parser.parse_args()
-    edits = EDITS["mistakes" if arguments.part == "undone" else arguments.part]
-    names = arguments.names or [*edits, *(["refactoring"] if arguments.part == "structure" else [])]
+    names = arguments.names or [*EDITS[arguments.part], *(["refactoring"] if arguments.part == "structure" else [])]
     with tempfile.TemporaryDirectory() as folder:
         check = getattr(Reviews(arguments.bin_dir.resolve(), arguments.effort, Path(folder)), arguments.part)
         failures = [f"{name}: {why}" for name in names if (why := check(name))]

@@ -165,7 +165,9 @@ impl<S: Side> Comparison<'_, S> {
         let violates = |property| diagnoser.case(own.clone(), property, &script).is_some();
         match (found, design.elsewhere(cause, case), counterparts.last()) {
             (_, Some(elsewhere), _) if is_stopped() || violates(case.property) => Presence::Elsewhere(elsewhere),
-            (.., Some(least)) if least.1.is_patched && !self.acts_near(case, least) => {
+            (.., Some((_, config)))
+                if config.is_patched && !behaviour::differs_near(&case.config, config, &case.path, self.limits) =>
+            {
                 Presence::Undecided(if self.limits.stopped().is_some() { Doubt::TooLarge } else { Doubt::OnlyJudged })
             }
             (Err(doubt), ..) => Presence::Undecided(doubt),
@@ -177,23 +179,6 @@ impl<S: Side> Comparison<'_, S> {
             (.., Some(least)) => self.beyond(cause, case, least),
             (.., None) => Presence::Undecided(Doubt::RuledOut),
         }
-    }
-
-    /// True if a patch changes a step on or near a path of the baseline. A property can ask what a handler would do with a
-    /// request for which the least bounds have no budget, so each budget is also raised by one.
-    fn acts_near(&self, case: &Case, (question, config): &(Question, ResolvedConfig)) -> bool {
-        let script = case.config.instance.script(&case.path);
-        let differs_with = |bound: (String, String)| {
-            let [old, new] = [&case.question, question].map(|question| {
-                let mut larger = question.clone();
-                larger.bounds.push(bound.clone());
-                self.design.diagnoser().registry.configure(&larger)
-            });
-            let (Ok(old), Ok(new)) = (old, new) else { return false };
-            behaviour::differs_near(&old, &new, &old.instance.replayed(&script), self.limits)
-        };
-        behaviour::differs_near(&case.config, config, &case.path, self.limits)
-            || self.design.raised_budgets(config).into_iter().any(differs_with)
     }
 
     /// A change often only makes a bug need one more event. So this searches with each budget in turn raised by one.

@@ -56,7 +56,8 @@ pub(crate) fn claim(mutant: Mutant) -> Option<Claim> {
         },
         // KAFKA-20747, crabka issue 534: a member that joins with the old instance id is a new member.
         Mutant::StaleInstanceMappingKept => |rules| {
-            let mut group = Group::new(rules);
+            // Kafka 4.4.1 refuses the second join.
+            let mut group = Group::new(Rules { refuses_other_instance_id: false, ..rules });
             group.join_static("a", "i", &["t"]).expect("a joins");
             group.join_static("a", "j", &["t"]).expect("a comes with another instance id");
             group.join_static("b", "i", &["t"]).is_ok() && group.has_member("a")
