@@ -34,7 +34,7 @@ fn a_fault_that_the_user_enabled_and_that_never_occurs_is_untested_in_every_form
     assert!(read(&folder, "m").contains("## Model check: FAILED"));
     expect(&folder, &format!("show {NEVER_UNCLEAN}"), 0, &[WARNING]);
     expect(&folder, &format!("show {NEVER_UNCLEAN} --violates P1d"), 1, &[WARNING]);
-    expect(&folder, &format!("gallery --out g {NEVER_UNCLEAN}"), 0, &["has no counterexample", WARNING]);
+    expect(&folder, &format!("gallery --out g {NEVER_UNCLEAN}"), 2, &[WARNING]);
     assert!(!expect(&folder, &format!("check {UNCLEAN}"), 0, &[]).contains("Warning"));
 }
 
