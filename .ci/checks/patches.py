@@ -84,7 +84,9 @@ class Reviews:
         arguments = [f"{model}/4.4+{own}"] if sign == "+" else [f"{model}/4.4", "--rule", own]
         expected = effects(self.hunt(self.baseline, arguments)[2], own)
         found = effects(self.review(f"{model}/4.4", change)[2], own)
-        return None if found == expected and found else f"the rule has {sorted(expected)}, but the patch {sorted(found)}"
+        if found and found == expected:
+            return None
+        return f"the rule has {sorted(expected)}, but the patch {sorted(found)}"
 
     def structure(self, name: str) -> str | None:
         edit = EDITS["structure"].get(name, {"design": "replication/4.4", "exits": 0, "says": "found no difference"})
@@ -95,7 +97,8 @@ class Reviews:
         traces = self.folder / name
         code, text, report = self.review(EDITS["mistakes"][name]["design"], name, "--export", str(traces))
         exported = list(traces.glob("*.yaml"))
-        print(f"      {len(report['differences'])} differences, {len(exported)} traces, {text.count('Not exported')} without one")
+        missing = text.count("Not exported")
+        print(f"      {len(report['differences'])} differences, {len(exported)} traces, {missing} without one")
         if exported and subprocess.run([self.replayer, "replay", traces], capture_output=True, check=False).returncode:
             return "the reference fails an exported trace"
         return None if code == 1 or report["differences"] else f"it passes without a difference: {text}"

@@ -30,7 +30,8 @@ def changes(program: str, model: str) -> list[Design]:
 def violations(program: str, design: Design) -> dict[str, set[str] | None]:
     """The violated properties in each bounds of the matrix. Bounds whose search did not end have None."""
     rows = read(f"model/matrix/{design.model}.yaml")["rows"]
-    names = {row["configuration"].split("/")[2] for row in rows if row["unique"] <= MOST_STATES and "simulated" not in row}
+    small = [row for row in rows if row["unique"] <= MOST_STATES and "simulated" not in row]
+    names = {row["configuration"].split("/")[2] for row in small}
     found: dict[str, set[str] | None] = {}
     for bounds in sorted(names):
         command = [program, "check", f"{design.name}/{bounds}", *design.flags, "--print-config"]

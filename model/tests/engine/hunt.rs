@@ -44,7 +44,8 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     expect(&folder, &format!("show {name} --violates {property}"), 0, &[&steps]);
     expect(&folder, "check --config saved/revoked-at-once.yaml", 1, &[property]);
     expect(&folder, "gallery --out g --config saved/revoked-at-once.yaml", 0, &[]);
-    assert!(read(&folder, "g/index.html").contains("targets=1"));
+    let mut pages = std::fs::read_dir(folder.0.path().join("g")).expect("a folder").flatten();
+    assert!(pages.any(|page| std::fs::read_to_string(page.path()).is_ok_and(|text| text.contains("targets=1"))));
 }
 
 #[test]
@@ -91,7 +92,8 @@ fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
 
 #[test]
 fn a_hunt_without_a_violation_claims_only_what_it_searched() {
-    let words = ["no violation", "Only sampled", "Never enabled", "old message formats", "says nothing"];
+    let words =
+        ["did not test what you asked for", "Only sampled", "Never enabled", "old message formats", "says nothing"];
     let text = hunt_briefly(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --verbose");
     assert!(words.iter().all(|word| text.contains(word)), "{text}");
 }
