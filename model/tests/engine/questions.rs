@@ -63,8 +63,11 @@ fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them(
     let registered = folder.report()["unique"].clone();
     expect(&folder, &format!("check {FIXED}-no-policy --print-config > c.yaml"), 0, &[]);
     let file = read(&folder, "c.yaml").replace(&format!("{FIXED}-no-policy"), BUGGY);
-    fs::write(folder.0.path().join("c.yaml"), file + "  untested: [classic_seek, confirmation, topic]\n")
-        .expect("written");
+    fs::write(
+        folder.0.path().join("c.yaml"),
+        file + "  untested: [classic_seek, confirmation, keeps_early_epoch, topic]\n",
+    )
+    .expect("written");
     for flags in ["", "--workers 2"] {
         // The file has all rules of the fixed variant, so the configuration takes that variant's name.
         expect(

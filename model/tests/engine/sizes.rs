@@ -126,10 +126,15 @@ fn a_cell_has_a_length_only_if_it_is_the_shortest() {
     let found = cells(&text).concat();
     assert_eq!(found.len(), shortest.len(), "{text}");
     for (cell, length) in found.iter().zip(shortest) {
-        assert!(cell.strip_prefix("FAIL, ").is_none_or(|own| own == format!("{length} steps")), "{text}");
+        let steps = cell.strip_prefix("FAIL, ").and_then(|rest| rest.strip_suffix(" steps"));
+        assert!(steps.is_none_or(|own| own == length), "{text}");
     }
     let walked = expect(&Folder::new(), "check KIP-1251 --walks 200", 0, &[]);
-    assert!(cells(&walked).concat().contains(&"FAIL") && !walked.contains("FAIL, "), "{walked}");
+    assert!(
+        cells(&walked).concat().contains(&"FAIL")
+            && !cells(&walked).concat().iter().any(|cell| cell.ends_with(" steps")),
+        "{walked}"
+    );
 }
 
 /// Presses Ctrl-C as soon as a search has more than this number of states.

@@ -53,8 +53,8 @@ fn without_the_mark_a_move_between_disks_loses_a_record_unless_the_swap_compares
 #[test]
 fn the_name_of_a_pending_change_leads_to_its_review() {
     for command in ["check", "show", "findings"] {
-        let (code, text) = Folder::new().run(&format!("{command} KAFKA-18477"));
-        assert!(code == 2 && text.contains("hunt replication/latest --rule PR-23318=applied"), "{text}");
+        let (code, text) = Folder::new().run(&format!("{command} PR-24911"));
+        assert!(code == 2 && text.contains("hunt controller/latest --rule PR-24911=applied"), "{text}");
     }
 }
 
