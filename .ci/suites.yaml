@@ -447,7 +447,7 @@ targets:
     inputs: [conformance/mistakes, conformance/src/judges, conformance/src/replay]
     each: [1, 2, 3]
     needs: [programs]
-    run: conformance/mistakes/measure.py conformance/mistakes/round-{}.toml
+    run: conformance/mistakes/play_round.py conformance/mistakes/round-{}.toml
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
     inputs: [SERVE]

@@ -39,7 +39,7 @@ def violations(program: str, design: Design) -> dict[str, set[str] | None]:
             continue
         lines = check(program, design, bounds)
         is_cut = any(isinstance(line["found"], dict) and "cut" in line["found"] for line in lines)
-        found[bounds] = None if is_cut else {line["property"] for line in lines if "path" in line}
+        found[bounds] = None if is_cut else {str(line["property"]) for line in lines if "path" in line}
     return found
 
 

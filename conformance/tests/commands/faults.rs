@@ -97,7 +97,7 @@ fn an_empty_group_must_survive_a_fail_over() {
 
 #[test]
 fn a_leader_may_push_its_records() {
-    let sandbox = changed(include_str!("../../mistakes/replica.py"), &[]);
+    let sandbox = changed(include_str!("../../mistakes/pushing_replica.py"), &[]);
     sandbox.write("lines.py", include_str!("../../mistakes/lines.py"));
     assert_eq!(kips(&sandbox, "", 0), ["kept"; 3]);
 }

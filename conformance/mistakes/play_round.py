@@ -16,7 +16,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 REPLAYER = HERE.parent / "drivers/fencepost-conformance"
-IMPLEMENTATIONS = ("lease_coordinator", "replica", "log")
+IMPLEMENTATIONS = ("lease_coordinator", "pushing_replica", "log")
 
 
 def test(code: str, *options: str) -> subprocess.CompletedProcess[str]:
