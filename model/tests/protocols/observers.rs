@@ -41,7 +41,7 @@ const EXCEPTIONS: [&str; 14] = [
     "fencing/consumer.rs retry grip",
     "fencing/consumer.rs stamp grip",
     // These decide which steps the environment can take.
-    "gaps/cluster.rs steps history",
+    "gaps/cluster.rs candidates history",
     "compaction/next.rs has_transaction truth",
     "consumer/next.rs may_commit unclean",
     // A guard inside `steps!` has no function.
