@@ -163,6 +163,8 @@ class Laws:
             for _ in range(2):
                 (self.folder / "own.yaml").write_text(texts[-1])
                 checked = self.report("check", "own.yaml", "--walks=300")
+                if "conclusion" in checked:
+                    checked["conclusion"] = re.sub(r" in [\d.]+ s\b", "", checked["conclusion"])
                 results.append(without([checked, self.hunted("own.yaml")], varying))
                 texts.append(self.run("check", "own.yaml", "--print-config").stdout)
             for command, own, other in zip(("check", "hunt"), *results, strict=True):

@@ -10,6 +10,7 @@ use fencepost_engine::reads::{Needs, Piece};
 pub(super) const READERS: &[&str] = &["S1 S2 S4' S5 S6 S7 S8 S9 S10 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19"];
 const MEMBERSHIP: usize = 0;
 
+#[expect(clippy::needless_pass_by_value, reason = "every model's function has this signature")]
 pub(in crate::harness) fn forget(model: &Fencing, needs: Needs, piece: Piece<'_, Fencing>) {
     match piece {
         // The assignor reads its last target only to choose another. A story also reads it, to name a step that it cannot take.
