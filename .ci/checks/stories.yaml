@@ -98,6 +98,11 @@ fencing:
   - configuration: fencing/4.4
     steps: [crash a, expire a, restart a]
   - configuration: fencing/4.4
+    steps: [hold replicate, commit a, fail_write, release, commit a]
+  - configuration: fencing/4.4
+    rules: {assignor_offload: true}
+    steps: [commit a, join b, install, commit a]
+  - configuration: fencing/4.4
     steps: [target b, interval, heartbeat a, reconcile a, fetch b]
   - configuration: fencing/4.2
     rules: {client: listener}
