@@ -122,11 +122,12 @@ mod tests {
         let mut not_judged = SCOPES.iter().map(|scope| scope.not_judged);
         let mut current = String::new();
         for line in page.lines() {
-            current += &match line.split_once(":** ") {
+            let line = match line.split_once(":** ") {
                 Some(("**Played", _)) => format!("**Played:** {}.\n", played.next().unwrap()),
                 Some(("**Not judged", _)) => format!("**Not judged:** {}.\n", not_judged.next().unwrap()),
                 _ => format!("{line}\n"),
             };
+            current += &line;
         }
         assert_eq!((played.next(), not_judged.next()), (None, None));
         if std::env::var_os("FENCEPOST_BLESS").is_some() {
