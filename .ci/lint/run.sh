@@ -60,7 +60,7 @@ classpath() {
 # The programs for old releases use classes that Kafka no longer has, so each gets the last release that it runs on.
 lint_java() {
   local driver=conformance/drivers/kafka path group
-  local old=$driver-releases with_brokers="$driver-broker|conformance/evidence/(demos|cluster-demos|patches)"
+  local old=$driver-releases with_brokers="$driver-broker|conformance/evidence/(demos|cluster-demos|patches|pending)"
   select_files '\.java$' || return 0
   mapfile -t group < <(printf '%s\n' "${files[@]}" | grep -E "^($with_brokers)/")
   path=$(classpath "$driver-broker")
