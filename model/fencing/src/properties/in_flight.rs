@@ -64,6 +64,7 @@ impl Offence {
                 Self::FormerOwner => {
                     is_for_free_partition(coordinator, commit) && accepted()
                         || owner_that_fences(&world.protocol, coordinator, *found).is_some()
+                        || accepts_unknown_epoch(&world.protocol, coordinator, *found)
                 }
             }
         })
@@ -134,6 +135,15 @@ pub(crate) fn owner_that_fences(protocol: &Fencing, coordinator: &Coordinator, f
         let later = protocol.accepting(coordinator, Msg::Leave { slot, epoch: ABSENT });
         later.is_some_and(|later| accepts(protocol, &later, found)) && !accepts(protocol, coordinator, found)
     })
+}
+
+/// True if the coordinator would accept the commit with an epoch above its member's. A client has such an epoch only after
+/// a fail-over or a rejoin, so each commit is also tried in that form.
+pub(crate) fn accepts_unknown_epoch(protocol: &Fencing, coordinator: &Coordinator, found: (Commit, bool)) -> bool {
+    let (commit, transactional) = found;
+    let member = coordinator.member(commit.slot);
+    let unknown = Commit { epoch: member.epoch + 1, ..commit };
+    member.epoch > 0 && accepts(protocol, coordinator, (unknown, transactional))
 }
 
 /// True if the member owns all of the commit's partitions, and the commit's epoch lies between each assignment epoch

@@ -13,11 +13,11 @@ use self::convergence::{
 };
 pub use self::convergence::{departed, outsider};
 pub use self::in_flight::commits;
-pub(crate) use self::in_flight::owner_that_fences;
 use self::in_flight::{
     Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, is_for_free_partition, legal, released,
     retries, zombie,
 };
+pub(crate) use self::in_flight::{accepts_unknown_epoch, owner_that_fences};
 pub use self::in_flight::{culprit, revival};
 pub(crate) use self::progress::FAIRNESS;
 pub use self::steps::step_violations;
@@ -25,7 +25,7 @@ use super::Fencing;
 use super::consumer::{Consumer, Life};
 use super::coordinator::{Coordinator, Member};
 use super::fail_over::MISSING;
-use super::message::Msg;
+use super::message::{Commit, Msg};
 use super::partitions::Partitions;
 use fencepost_engine::condition::Condition;
 use fencepost_engine::protocol::{Claim, Protocol};
@@ -366,11 +366,12 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S21",
-        statement: "a former owner's commit stays rejected after the next owner has left, and one with an older member epoch is rejected while nobody owns the partition",
+        statement: "a former owner's commit stays rejected after the next owner has left, one with an older member epoch is rejected while nobody owns the partition, and so is any commit with an epoch above its member's",
         assumption: "",
         holds: |world, state| Offence::FormerOwner.find(world, state).is_none(),
-        applies: |_, state| {
-            commits(state).any(|(commit, _)| zombie(now(state), &commit) || is_for_free_partition(now(state), &commit))
+        applies: |world, state| {
+            let is_tested = |commit: &Commit| zombie(now(state), commit) || is_for_free_partition(now(state), commit);
+            commits(state).any(|(commit, _)| is_tested(&commit)) || Offence::FormerOwner.find(world, state).is_some()
         },
     },
 ];

@@ -7,7 +7,9 @@ use crate::consumer::Life;
 use crate::coordinator::Phase;
 use crate::message::{Commit, Msg};
 use crate::monitor::judge;
-use crate::properties::{CLAIMS, clients, culprit, departed, outsider, owner_that_fences, revival};
+use crate::properties::{
+    CLAIMS, accepts_unknown_epoch, clients, culprit, departed, outsider, owner_that_fences, revival,
+};
 use fencepost_engine::parts::partitions::Partitions;
 use fencepost_engine::protocol::Walk;
 use fencepost_engine::scene::{Harm, last_step, when};
@@ -25,6 +27,14 @@ pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> 
             return Some(Harm::new(format!(
                 "The commit of {sender} (epoch {}) is rejected only until {owner} leaves. It then replaces the offset of {owner}.",
                 commit.epoch
+            )));
+        }
+        if property == "S21" && accepts_unknown_epoch(protocol, &state.actors.broker.now, found) {
+            let epoch = state.actors.broker.now.member(commit.slot).epoch;
+            return Some(Harm::new(format!(
+                "The commit of {} would also be accepted with epoch {}, although its member has only reached epoch {epoch}.",
+                name(protocol, commit.slot),
+                epoch + 1
             )));
         }
         let is_revived = property == "S7" && revival(&world, state, found).is_some();
