@@ -182,7 +182,7 @@ models:
   patches:
     guards: A review of a patched program has the entries of the same rule, finds planted mistakes, and finds nothing in a refactoring.
     inputs: [CHECKER, MODELS, .ci/checks/patches.yaml]
-    each: [wired, structure, mistakes]
+    each: [wired, structure, tables, mistakes]
     needs: [programs]
     run: python3 .ci/checks/patches.py --bin-dir "$bin" {}
   starters:

@@ -2,6 +2,7 @@
 
 wired       Hard-wiring a rule or a mutant gives the entries that the hunt of that rule or mutant gives.
 structure   A refactoring gives no difference, and what only one program has is reported.
+tables      A KIP's table shows a patch that reads data which it usually forgets.
 mistakes    Each mistake fails the review, or shows as a difference. Kafka passes each exported trace.
 """
 
@@ -32,7 +33,8 @@ def patched_sources() -> dict[str, bytes]:
     names = subprocess.check_output(["git", "ls-files"], cwd=ROOT, text=True).splitlines()
     sources = {name: (ROOT / name).read_bytes() for name in names if (ROOT / name).is_file()}
     always = [("", edit) for edit in [*EDITS["refactoring"], EDITS["wiring"]]]
-    for name, edit in [*always, *EDITS["structure"].items(), *EDITS["mistakes"].items()]:
+    switched = [item for part in ("structure", "tables", "mistakes") for item in EDITS[part].items()]
+    for name, edit in always + switched:
         if "file" in edit:
             text = sources[edit["file"]].decode()
             if text.count(edit["old"]) != 1:
@@ -93,6 +95,13 @@ class Reviews:
         code, text, _ = self.review(edit["design"], name)
         return None if code == edit["exits"] and edit["says"] in text else f"exit code {code}: {text}"
 
+    def tables(self, name: str) -> str | None:
+        edit = EDITS["tables"][name]
+        environment = os.environ | {"FENCEPOST_PATCH": name}
+        command = [str(self.patched), "check", edit["check"]]
+        text = subprocess.run(command, env=environment, capture_output=True, text=True, check=False).stdout
+        return None if edit["says"] in " ".join(text.split()) else text
+
     def mistakes(self, name: str) -> str | None:
         traces = self.folder / name
         code, text, report = self.review(EDITS["mistakes"][name]["design"], name, "--export", str(traces))
@@ -116,7 +125,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--bin-dir", type=Path, required=True, help="the folder of the unpatched programs")
     parser.add_argument("--effort", type=int, default=3)
-    parser.add_argument("part", choices=["wired", "structure", "mistakes"])
+    parser.add_argument("part", choices=["wired", "structure", "tables", "mistakes"])
     parser.add_argument("names", nargs="*", help="only these edits")
     arguments = parser.parse_args()
     names = arguments.names or [*EDITS[arguments.part], *(["refactoring"] if arguments.part == "structure" else [])]

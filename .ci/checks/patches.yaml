@@ -76,6 +76,15 @@ structure:
     new: |
       ].into_iter().chain(ON.then(|| Key::choice("spare", Box::leak(Box::new(0)), [("off", 0), ("on", 1)], "nothing"))).collect()
 
+# The patched program's own table must have the row `says`, although the patch reads a field that tables forget.
+tables:
+  reads-the-previous-epoch:
+    check: KIP-1251
+    says: owner-commit-accepted FAIL, 6 steps FAIL, 6 steps FAIL, 6 steps
+    file: model/fencing/src/commit.rs
+    old: "    labels.mark(if pending { Label::CommitOlderPending }"
+    new: "    if ON && epoch == member.previous {\n        return Err(());\n    }\n    labels.mark(if pending { Label::CommitOlderPending }"
+
 # One-line mistakes that no mutant has. A review must fail each, or show a difference.
 mistakes:
   diverges-one-record-late:

@@ -27,8 +27,6 @@ const EXPERIMENT_STATES: u64 = 150_000;
 const LOWERING_STATES: u64 = 15_000;
 /// The explicit search stops at the first violation, while the symbolic one must first find all states.
 const SYMBOLIC_BEYOND_STATES: u64 = 1_000_000;
-/// A patched model may forget data if that changes nothing in this many states.
-const AUDITED_STATES: usize = 1_000;
 /// A budget of `any` is lowered to a number up to this one. No key allows more.
 const MOST_BUDGET: u8 = 6;
 
@@ -220,15 +218,13 @@ impl<'a> Diagnoser<'a> {
         let strategy = Engine::Auto.strategy(None);
         // A patch may read data that its model still declares as dead.
         let is_patched = self.registry.baseline().is_some() && !question.is_unpatched;
-        let until = if is_patched && !self.passes_audit(&question) { Until::AllFail } else { Until::Decided };
+        let until = if is_patched && !self.may_forget(&question, property) { Until::AllFail } else { Until::Decided };
         self.first(&question, property, Query { properties: 1 << property, until, strategy, lean: Lean::Never }, limits)
     }
 
-    /// The audit has a thread of its own, because it takes no limit, and this one's work may be limited.
-    fn passes_audit(&self, question: &Question) -> bool {
-        let Ok(config) = self.registry.configure(question) else { return false };
-        let audit = || config.instance.state_space().is_some_and(|space| space.audit(AUDITED_STATES, false).is_ok());
-        std::thread::scope(|scope| scope.spawn(audit).join().unwrap_or(false))
+    fn may_forget(&self, question: &Question, property: usize) -> bool {
+        let space = self.registry.configure(question).ok().and_then(|config| config.instance.state_space());
+        space.is_some_and(|space| space.may_forget(1 << property))
     }
 
     fn first(

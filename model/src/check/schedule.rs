@@ -306,7 +306,10 @@ fn run(
     // The searches start the actors before they watch for a failed assertion.
     let survey = if catch_unwind(AssertUnwindSafe(|| instance.violated(&Indices(vec![0])))).is_ok() {
         let states = instance.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
-        states.map(|states| states.survey(&request))
+        states.map(|states| {
+            let forgets = request.forgets && states.may_forget(request.properties);
+            states.survey(&Request { forgets, ..request })
+        })
     } else {
         let mut failed = SearchResult::default();
         failed.cut = Some(StopReason::Panicked);

@@ -27,6 +27,9 @@ use super::world::World;
 /// With a budget of `any`, the full search never ends. `audit` then compares this many states, unless the user sets a number.
 const UNLIMITED_AUDIT_STATES: usize = 100_000;
 
+/// [`StateSpace::may_forget`] compares this many states, which lie on long runs.
+const SHORT_AUDIT_STATES: usize = 400;
+
 const ONE_ACTOR: &str = "it has only one actor";
 
 /// The reachable states of a configuration, in the representation that the search uses.
@@ -133,6 +136,14 @@ impl StateSpace {
             }
         }
         Ok(compared)
+    }
+
+    /// False if a short audit shows that a step reads what a search for these properties would forget. An edited handler
+    /// can do that.
+    #[must_use]
+    pub fn may_forget(&self, properties: u64) -> bool {
+        let is_sound = || self.forgetful.as_ref().is_none_or(|all| all.is_sound(properties, SHORT_AUDIT_STATES));
+        catch_unwind(AssertUnwindSafe(is_sound)).unwrap_or(false)
     }
 
     /// Checks that a search which drops data has the results of the `full` one for these properties.

@@ -14,6 +14,8 @@ pub(crate) trait Forgetful {
     fn space(&self, properties: u64) -> Box<dyn Searchable>;
     /// Sets of properties that need different data, each as large as possible.
     fn selections(&self) -> Vec<u64>;
+    /// True if forgetting for these properties changes nothing in up to `states` states.
+    fn is_sound(&self, properties: u64, states: usize) -> bool;
     /// Compares up to `states` states with those of the full model, and returns the first difference.
     fn audit(&self, states: usize) -> Result<(), String>;
 }
@@ -49,6 +51,11 @@ impl<P: Reads> Forgetful for Spaces<P> {
         all.sort_unstable();
         all.dedup();
         all
+    }
+
+    fn is_sound(&self, properties: u64, states: usize) -> bool {
+        let forgetter = self.forgetter(properties);
+        !forgetter.has_function() || audit::run(&self.world, &forgetter, states).is_ok()
     }
 
     fn audit(&self, states: usize) -> Result<(), String> {
