@@ -16,7 +16,6 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 REPLAYER = HERE.parent / "drivers/fencepost-conformance"
-IMPLEMENTATIONS = ("lease_coordinator", "pushing_replica", "log")
 
 
 def test(code: str, *options: str) -> subprocess.CompletedProcess[str]:
@@ -42,13 +41,13 @@ def first_failure(code: str) -> str | None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("round", type=Path, help="a file such as round-1.toml")
-    parser.add_argument("implementations", nargs="*", choices=IMPLEMENTATIONS, help="default: all three")
+    parser.add_argument("implementations", nargs="*", help="tables of that file (default: all)")
     parser.add_argument("--only", metavar="TEXT", default="", help="only the mistakes whose name has this text")
     arguments = parser.parse_args()
     lists = tomllib.loads(arguments.round.read_text(encoding="utf-8"))
-    harmless = lists.get("harmless", {})
+    harmless = lists.pop("harmless", {})
     caught, harmful, surprises = 0, 0, []
-    for name in arguments.implementations or IMPLEMENTATIONS:
+    for name in arguments.implementations or lists:
         code = (HERE / f"{name}.py").read_text(encoding="utf-8")
         if not arguments.only and (right := test(code)).returncode != 0:
             sys.exit(right.stdout + right.stderr)
