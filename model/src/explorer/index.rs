@@ -190,15 +190,18 @@ pub(super) fn bugs<'a>(
     all.extend(by_bug.into_values().map(|counterexamples| {
         let first = counterexamples[0];
         let bug = first.named.as_ref().map(|named| named.known);
-        let words = bug.filter(|_| complete).map(|bug| {
-            let texts = [bug.impact, bug.mistake.unwrap_or_default()].into_iter().chain(settings(bug));
-            format!("{} {}", texts.collect::<Vec<_>>().join(" "), identifiers(first, registry))
-        });
+        let words = match bug {
+            Some(bug) if complete => {
+                let texts = [bug.impact, bug.mistake.unwrap_or_default()].into_iter().chain(settings(bug));
+                format!("{} {}", texts.collect::<Vec<_>>().join(" "), identifiers(first, registry))
+            }
+            _ => String::new(),
+        };
         let listed_in = bug.and_then(|bug| assessed.get(bug.name)).cloned();
         IndexRow {
             impact: first.finding.map(|finding| finding.impact),
             symptoms: first.finding.map_or(&[], |finding| &finding.symptoms),
-            words: words.unwrap_or_default(),
+            words,
             page: first.finding.map(manual::link),
             releases: listed_in.unwrap_or_else(|| releases_of_design(first, &releases)),
             counterexamples,

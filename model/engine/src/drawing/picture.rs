@@ -21,7 +21,8 @@ pub(super) fn draw(canvas: &mut Canvas, timeline: &Timeline, step: usize, focus:
     let title = if step == 0 { "Initial state".to_owned() } else { format!("After step {step}: {}", frame.action) };
     canvas.y = canvas.text("strong", (MARGIN, canvas.y + MARGIN), RIGHT - MARGIN, &title) + 8;
     // The diagram has the same decisions, but a long one ends below the window.
-    for event in frame.scene.events.iter().filter(|_| step > 0) {
+    let events = if step == 0 { &[][..] } else { &frame.scene.events[..] };
+    for event in events {
         canvas.y = canvas.text("note", (MARGIN, canvas.y - 4), RIGHT - MARGIN, &format!("=> {}", event.text)) + 8;
     }
     let violation = timeline.violation(step, focus);

@@ -119,7 +119,8 @@ enum Stop {
 impl Symbolic {
     /// The error says why the search does not apply.
     pub(crate) fn new<P: Reads>(protocol: &P) -> Result<Self, &'static str> {
-        let (order, protocol) = (levels::order(protocol, 0)?, protocol.clone());
+        let order = levels::order(protocol, 0)?;
+        let protocol = protocol.clone();
         // An actor whose timers read another has a whole copy of it, unless only a list of entries is shared.
         let pays = order.len() > 2 && (P::PRUNES || order.iter().all(|id| levels::read_by(&protocol, *id).is_none()));
         let hints = protocol.hints();

@@ -22,7 +22,8 @@ impl Search<'_> {
     /// `values` are those of that node.
     #[cold]
     pub(super) fn preview(&mut self, level: usize, values: &[u32]) -> Result<(), Stop> {
-        let (base, start) = (self.diagram.stack.len(), self.diagram.work);
+        let base = self.diagram.stack.len();
+        let start = self.diagram.work;
         self.diagram.stack.extend(values.iter().map(|value| (*value, self.growing[*value as usize].child)));
         let mut states = self.diagram.finish_unsorted(base);
         if level == 1 {

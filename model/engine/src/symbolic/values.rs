@@ -214,6 +214,9 @@ impl Values {
     }
 
     pub(super) fn number_list(&mut self, mut messages: SmallVec<u32, 4>) -> u32 {
+        if messages.is_empty() {
+            return NOTHING;
+        }
         messages.sort_unstable();
         number(&mut self.lists, messages)
     }
@@ -340,7 +343,10 @@ impl Values {
         let (step, home, last) = (self.actors.step(local, event), self.actors.event(event).home, self.actors.levels());
         let (mut change, mut operation) = (NOTHING, NOTHING);
         for at in (level..=last).rev() {
-            operation = number(&mut self.operations, (change, operation));
+            // A step leaves most levels alone.
+            if (change, operation) != (NOTHING, NOTHING) {
+                operation = number(&mut self.operations, (change, operation));
+            }
             let added = step.sent.iter().copied().filter(|sent| self.actors.event(*sent).home == Some(at)).collect();
             let new = Change {
                 taken: if home == Some(at) { event } else { UNKNOWN },
@@ -348,7 +354,7 @@ impl Values {
                 published: if self.actors.source(at) == Some(level) { step.published } else { UNKNOWN },
                 violated: if at == last { step.violated } else { 0 },
             };
-            change = number(&mut self.changes, new);
+            change = if new == NO_CHANGE { NOTHING } else { number(&mut self.changes, new) };
         }
         [self.place(level, step.local), change, operation]
     }

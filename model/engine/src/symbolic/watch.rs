@@ -53,7 +53,8 @@ impl Search<'_> {
     }
 
     fn breadth_budget(&self) -> u64 {
-        let (work, has_previews) = (self.diagram.work, self.preview_at.is_some());
+        let work = self.diagram.work;
+        let has_previews = self.preview_at.is_some();
         match (self.share)() {
             Share::All => u64::MAX,
             _ if has_previews && self.open & !self.proven == 0 => u64::MAX,

@@ -138,7 +138,8 @@ impl<P: Protocol> Expand<Path<WorldState<P>>> for Expander<'_, P> {
         let mut position: usize = next.counts.iter().sum();
         for (state, path) in states.iter().zip(&paths) {
             actions.clear();
-            let (shortcuts, first) = (world.protocol.shortcuts(), position);
+            let shortcuts = world.protocol.shortcuts();
+            let first = position;
             next.counts.push(0);
             if !shortcuts.candidates(&state.actors, actions) {
                 world.actions(state, actions);
