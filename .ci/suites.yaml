@@ -443,9 +443,9 @@ targets:
     run: conformance/clients/rebalances.py --check '{}'
     bless: conformance/clients/rebalances.py '{}'
   planted-mistakes:
-    guards: The default `test` passes three independent implementations, and catches each harmful mistake in them.
+    guards: The default `test` passes independent implementations, and catches each harmful mistake in them.
     inputs: [conformance/mistakes, conformance/src/judges, conformance/src/replay]
-    each: [1, 2, 3]
+    each: [1, 2, 3, 4]
     needs: [programs]
     run: conformance/mistakes/play_round.py conformance/mistakes/round-{}.toml
   wrong-members:

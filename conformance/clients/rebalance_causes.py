@@ -186,6 +186,16 @@ CAUSES = [
         source="group_coordinator.py:reset_generation",
     ),
     Cause(
+        "commit without a member epoch",
+        Kind.BUG,
+        ("java consumer*",),
+        ("*",),
+        (NO_EPOCH,),
+        "With `group.protocol=consumer`, a fenced Java consumer drops its epoch, but can still commit until it has "
+        "released its partitions. A group that is empty by then accepts that commit as an administrator's.",
+        source="CommitRequestManager#onMemberEpochUpdated",
+    ),
+    Cause(
         "released partitions used",
         Kind.BUG,
         ("platformatic *",),

@@ -2,7 +2,8 @@
 """Plant each mistake of a round in its implementation, and count those that the default `test` catches.
 
 A run with fewer seeds plays a part of the default run, so each mistake gets those first. The script fails if a right
-implementation does not pass, or if the mistakes that pass are not those under `harmless` in the round's file.
+implementation does not pass, or if the mistakes that pass are not those under `harmless` and `not_judged` in the
+round's file. The latter can harm a client, so they count as missed.
 """
 
 import argparse
@@ -29,7 +30,7 @@ def test(code: str, *options: str) -> subprocess.CompletedProcess[str]:
 
 def first_failure(code: str) -> str | None:
     """Returns the first line of the report, or None if the default run passes."""
-    for options in (["--count", "2"], ["--count", "20"], []):
+    for options in (["--count", "3"], ["--count", "20"], []):
         result = test(code, *options)
         if result.returncode == 1:
             return result.stdout.splitlines()[0]
@@ -45,7 +46,7 @@ def main() -> None:
     parser.add_argument("--only", metavar="TEXT", default="", help="only the mistakes whose name has this text")
     arguments = parser.parse_args()
     lists = tomllib.loads(arguments.round.read_text(encoding="utf-8"))
-    harmless = lists.pop("harmless", {})
+    harmless, not_judged = lists.pop("harmless", {}), lists.pop("not_judged", {})
     caught, harmful, surprises = 0, 0, []
     for name in arguments.implementations or lists:
         code = (HERE / f"{name}.py").read_text(encoding="utf-8")
@@ -60,7 +61,7 @@ def main() -> None:
             print(f"{'caught' if failure else 'PASSED'}  {name}: {mistake}. {failure or ''}", flush=True)
             caught += failure is not None
             harmful += mistake not in harmless
-            if (failure is None) != (mistake in harmless):
+            if (failure is None) != (mistake in harmless | not_judged):
                 surprises.append(mistake)
     print(f"Caught {caught} of {harmful} mistakes that can harm a client.")
     if surprises:

@@ -3,7 +3,7 @@ rows:
   unique: 271400
   generated: 949709
   fails:
-    S21: 9
+    S21: 1
     S3: 11
     S3': 11
     S7: 11
@@ -1973,6 +1973,7 @@ rows:
   generated: 339063
   fails:
     L5: 10
+    S21: 1
     S3: 10
   vacuous:
   - S4'

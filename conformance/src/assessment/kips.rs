@@ -78,6 +78,13 @@ fn of_histories(name: &str, judged: &[Judged]) -> impl Iterator<Item = Evidence>
     judged.iter().flat_map(move |it| it.kips.iter().filter(move |own| own.kip == name).map(|own| own.weigh(it)))
 }
 
+const REPAIR_RECORDS_FIRST: &str = "repair record-kept first, because it can also cost a tombstone";
+
+fn is_about_horizons(fix: &Bug) -> bool {
+    let mut kips = KIPS.into_iter().filter(|(_, promise)| *promise == Some(Promise::RetentionHonoured));
+    kips.any(|(kip, _)| Bug::among(fixes(), kip).iter().any(|own| own.name == fix.name))
+}
+
 /// True if the log loses live records. A tombstone that goes early then says nothing about its delete horizon.
 fn loses_records(observed: &[Observed<'_>], judged: &[Judged]) -> bool {
     let mut promises = judged.iter().flat_map(|it| &it.promises);
@@ -136,7 +143,7 @@ impl Request<'_> {
             evidence.extend(of_histories(name, judged));
             if loses_records(observed, judged) {
                 for it in evidence.iter_mut().filter(|it| Some(it.1.as_str()) == promise.map(Promise::breach)) {
-                    *it = (Weight::Doubt, "repair record-kept first, because it can also cost a tombstone".to_owned());
+                    *it = (Weight::Doubt, REPAIR_RECORDS_FIRST.to_owned());
                 }
             }
             let result = (!evidence.is_empty()).then(|| KipResult::decide(name, evidence, bugs))?;
@@ -195,6 +202,12 @@ impl Request<'_> {
             Presence::Present if self.is_partial(fix) => {
                 result = Presence::Undecided;
                 format!("the selected traces fit the bug, and `replay {}` runs all that test it", fix.name)
+            }
+            Presence::Present
+                if self.view.hello.has_own_cleaner() && is_about_horizons(fix) && loses_records(observed, &[]) =>
+            {
+                result = Presence::Undecided;
+                REPAIR_RECORDS_FIRST.to_owned()
             }
             // Bugs can share a rule, and a release from before a finding can have only the others.
             Presence::Present if fix.as_past().is_none() && lacks_own_outcome(fix, &own, &traces) => {

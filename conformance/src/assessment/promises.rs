@@ -317,8 +317,7 @@ impl Judged {
             let prefix = if bug.starts_with("KIP-") { "the bug of " } else { "" };
             format!("Found {prefix}{bug} in {}. {excuse}", histories(*count))
         });
-        let scope =
-            self.scope.iter().map(|scope| format!("Before its random histories of faults, the run played {scope}."));
+        let scope = self.scope.iter().map(|scope| format!("Before its random histories, the run played {scope}."));
         scope.chain(skipped).chain(dropped).chain(excused)
     }
 }

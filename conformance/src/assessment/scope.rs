@@ -63,8 +63,8 @@ const SCOPES: [Scope; 3] = [
             it::RESTARTED,
             it::POWER_LOSS,
         ],
-        not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, responses to producers, and a \
-                     crash in the middle of an operation",
+        not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, a follower that joins the ISR \
+                     without the whole log, responses to producers, and a crash in the middle of an operation",
     },
     Scope {
         protocol: Protocol::Compaction,

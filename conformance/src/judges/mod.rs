@@ -90,6 +90,14 @@ pub(crate) struct Planned<S> {
     scope: Option<String>,
 }
 
+/// Each start with every sequence of 1 to `size` events after it. An event has one or more steps.
+fn extensions<S: Clone>(starts: Vec<Vec<S>>, events: &[Vec<S>], size: usize) -> Vec<Vec<S>> {
+    let longer = |histories: &Vec<Vec<S>>| {
+        Some(histories.iter().flat_map(|history| events.iter().map(|event| [&history[..], event].concat())).collect())
+    };
+    std::iter::successors(Some(starts), longer).skip(1).take(size).flatten().collect()
+}
+
 type Seeds<'a> = &'a mut (dyn Iterator<Item = u64> + Send);
 
 /// A [`Judge`], without the type of its steps.

@@ -198,7 +198,13 @@ impl Release {
             let (key, off) = feature.without(protocol).next()?;
             Some([format!("It lacks {} ({})", feature.title, feature.id), key.to_owned(), off.to_owned()])
         });
-        let (missing, last): (Vec<_>, Vec<_>) = (missing.collect(), version.assumptions(protocol).collect());
+        let missing: Vec<_> = missing.collect();
+        let mut last: Vec<_> = version.assumptions(protocol).map(str::to_owned).collect();
+        last.extend(version.unseen_after().map(|known| {
+            format!(
+                "The last known release of this line is {known}, so the model can have bugs that {version} has fixed."
+            )
+        }));
         (first.len() + missing.len() + last.len() > 1).then(|| Assumptions { first: first.join(" "), missing, last })
     }
 }
@@ -208,7 +214,7 @@ pub(super) struct Assumptions {
     first: String,
     /// For each feature that it lacks: the start of a sentence, the feature's key, and the value that switches it off.
     missing: Vec<[String; 3]>,
-    last: Vec<&'static str>,
+    last: Vec<String>,
 }
 
 impl Assumptions {

@@ -164,6 +164,12 @@ impl Plan {
         std::iter::once(effective.clone()).chain(larger).find(is_valid).unwrap_or_else(|| size.clone())
     }
 
+    /// The part of `more_events` that neither a fault nor a pin decides.
+    pub(super) fn events_left_off(&self) -> Option<Change> {
+        let left: Vec<_> = self.more_events.0.iter().filter(|(key, _)| self.off.contains_key(key)).cloned().collect();
+        (!left.is_empty()).then_some(Change(left))
+    }
+
     /// The key that counts the brokers or members.
     pub(super) fn nodes_key(&self) -> Option<&str> {
         self.sized_by.first().map(String::as_str)

@@ -278,3 +278,10 @@ fn a_kip_does_not_list_a_fault_as_both_covered_and_not_covered() {
     let text = expect(&Folder::new(), "check KIP-101", 0, &["2 crashes"]);
     assert!(!text.split_once("Not covered:").expect("that line").1.contains("broker crashes"), "{text}");
 }
+
+#[test]
+fn a_property_that_breaks_only_after_an_unclean_election_fails_unless_the_user_rules_those_out() {
+    let hunt = "hunt tiering/4.4+read-ignores-epoch --effort 3 --threads 1 --no-stored-paths";
+    expect(&Folder::new(), hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);
+    expect(&Folder::new(), &format!("{hunt} --set unclean=false"), 0, &["no added harm found"]);
+}

@@ -51,6 +51,17 @@ fn without_the_mark_a_move_between_disks_loses_a_record_unless_the_swap_compares
 }
 
 #[test]
+fn a_patch_release_has_the_changes_of_its_candidate_and_says_that_it_is_unseen() {
+    let folder = Folder::new();
+    let (_, printed) = folder.run("check tiering/4.4.1/bootstrap --print-config");
+    assert!(printed.contains("downloads_first: true"), "{printed}");
+    for (release, is_unseen) in [("4.4.0", false), ("4.4.1", true)] {
+        let (_, text) = folder.run(&format!("check gaps/{release}/general:writes=1"));
+        assert_eq!(crate::answers::words(&text).contains("The last known release of this line"), is_unseen, "{text}");
+    }
+}
+
+#[test]
 fn the_name_of_a_pending_change_leads_to_its_review() {
     for command in ["check", "show", "findings"] {
         let (code, text) = Folder::new().run(&format!("{command} PR-24911"));
@@ -171,4 +182,12 @@ fn a_quoted_string_may_continue_at_any_column() {
     for indent in 0..8 {
         assert_eq!(read(indent), clean, "with {indent} spaces");
     }
+}
+
+#[test]
+fn a_commit_with_an_unknown_epoch_is_tried_without_any_fault() {
+    let folder = Folder::new();
+    let (code, text) = folder.run("check fencing/4.4+newer-epoch-accepted/general:commits=1");
+    assert!(code == 1 && text.contains("former-owner-fenced (S21) fails in 1 step"), "{text}");
+    assert_eq!(folder.run("check fencing/4.4/general:commits=1").0, 0);
 }

@@ -147,11 +147,3 @@ pub(super) fn transactional(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step
     }
     steps
 }
-
-/// The group is empty at each fail-over. Its offsets must survive, and so must whatever fences its former members.
-pub(super) fn empty_at_fail_over() -> Vec<Step> {
-    let term = |name| {
-        [Step::Join(name), Step::Settle(Nothing {}), Step::Commit(name), Step::Leave(name), Step::FailOver(Nothing {})]
-    };
-    [Name::A, Name::B].into_iter().flat_map(term).chain([Step::Join(Name::A)]).collect()
-}

@@ -151,6 +151,7 @@ impl Group<'_> {
             Step::Reconcile(name) => self.member(name).release(),
             Step::Release(it) => self.member(it.member).release_one(it.skip),
             Step::LateHeartbeat(it) => self.late_heartbeat(it.member, it.skip)?,
+            Step::LateReport(name) => self.late_report(name)?,
             Step::Subscribe(ref it) if it.topics.is_disjoint(&self.topics) => {}
             Step::Subscribe(ref it) => self.member(it.member).topics = &it.topics & &self.topics,
             Step::Unsubscribe(name) => self.member(name).topics.clear(),

@@ -104,6 +104,7 @@ pub(crate) enum Step {
     Unsubscribe(Name),
     Release(Selection),
     LateHeartbeat(Selection),
+    LateReport(Name),
     CommitOffset(ChosenOffset),
 }
 

@@ -37,17 +37,27 @@ impl Group<'_> {
         let owner = members.find_map(|(name, member)| Some((*name, *member.client.owned.keys().next()?)));
         let Some((owner, partition)) = owner else { return Ok(()) };
         let newest = self.members.values().map(|member| member.known.epoch).max().unwrap_or_default();
-        self.intrude(&UNISSUED_EPOCH, owner.in_requests(), newest.saturating_add(FAR_AHEAD), partition)?;
-        self.intrude(&NO_EPOCH, "".parse().expect("an administrator has no name"), -1, partition)?;
+        self.intrude(&UNISSUED_EPOCH, owner.in_requests(), newest.saturating_add(FAR_AHEAD), partition, None)?;
+        // A coordinator may let an administrator write a partition that nobody wants, but no other along with it.
+        let spare = self.partitions.iter().copied().find(|it| self.members.values().all(|member| !member.wants(*it)));
+        self.intrude(&NO_EPOCH, "".parse().expect("an administrator has no name"), -1, partition, spare)?;
         self.check_offsets()
     }
 
-    fn intrude(&mut self, kind: &Intruder, member: MemberName, epoch: i32, partition: Partition) -> Result<(), Stop> {
+    fn intrude(
+        &mut self,
+        kind: &Intruder,
+        member: MemberName,
+        epoch: i32,
+        owned: Partition,
+        spare: Option<Partition>,
+    ) -> Result<(), Stop> {
         if self.commits.next_number().is_none() {
             return Ok(());
         }
-        let value = self.value(partition, None);
-        let offsets = [(partition.name(), value.clone())].into();
+        let mut values: BTreeMap<_, _> =
+            [owned].into_iter().chain(spare).map(|it| (it, self.value(it, None))).collect();
+        let offsets = values.iter().map(|(partition, value)| (partition.name(), value.clone())).collect();
         let commit = Commit { id: None, member, epoch: Epoch(epoch), offsets, instance: None, version: None };
         let Some(response) = self.request(kind.operation, Some(FORMER_OWNER_REFUSED), Operation::Commit(commit))?
         else {
@@ -55,11 +65,12 @@ impl Group<'_> {
         };
         self.count(kind.situation);
         let Ok(answer) = response else { return Ok(()) };
-        if !required(answer.committed, "commit", "committed")?.contains(&partition.name()) {
-            return Ok(());
+        let committed = required(answer.committed, "commit", "committed")?;
+        values.retain(|partition, _| committed.contains(&partition.name()));
+        if values.contains_key(&owned) {
+            let message = format!("{} has an owner, but {} is accepted", owned.name(), kind.situation);
+            self.breach(FORMER_OWNER_REFUSED, kind.harm, message);
         }
-        let message = format!("{} has an owner, but {} is accepted", partition.name(), kind.situation);
-        self.breach(FORMER_OWNER_REFUSED, kind.harm, message);
-        self.note_accepted(BTreeMap::from([(partition, value)]), None, true)
+        self.note_accepted(values, None, true)
     }
 }

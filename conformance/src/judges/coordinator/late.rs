@@ -17,8 +17,23 @@ impl Group<'_> {
         let mut old: Vec<_> =
             member.client.sent.iter().rev().filter(|(epoch, _)| *epoch < member.client.epoch).collect();
         old.sort_by_key(|(_, owned)| owned.is_none());
-        let Some(index) = skip.checked_rem(old.len()).filter(|_| member.known.is_member) else { return Ok(()) };
-        let ((epoch, owned), before) = (old[index].clone(), member.known.clone());
+        let chosen = skip.checked_rem(old.len()).map(|index| old[index].clone());
+        chosen.map_or(Ok(()), |(epoch, owned)| self.arrive_late(name, epoch, owned))
+    }
+
+    /// The member has sent this heartbeat after it received new partitions, and before it took them up.
+    pub(super) fn late_report(&mut self, name: Name) -> Result<(), Stop> {
+        let client = &self.members[&name].client;
+        let newest = client.before_grants.iter().rfind(|(epoch, _)| *epoch < client.epoch).cloned();
+        newest.map_or(Ok(()), |(epoch, owned)| self.arrive_late(name, epoch, Some(owned)))
+    }
+
+    fn arrive_late(&mut self, name: Name, epoch: i32, owned: Option<Partitions>) -> Result<(), Stop> {
+        let member = &self.members[&name];
+        if !member.known.is_member {
+            return Ok(());
+        }
+        let before = member.known.clone();
         let held = member.client.owned.keys().copied();
         let mut omitted: Partitions =
             held.filter(|it| owned.as_ref().is_some_and(|owned| !owned.contains(it))).collect();

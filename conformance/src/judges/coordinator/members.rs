@@ -43,6 +43,8 @@ pub(super) struct Client {
     pub(super) lost: usize,
     /// The epoch and the owned partitions of each heartbeat without a subscription, the oldest first.
     pub(super) sent: Vec<(i32, Option<Partitions>)>,
+    /// The epoch with which it has received new partitions, and those that it owned until then.
+    pub(super) before_grants: Vec<(i32, Partitions)>,
 }
 
 /// What the coordinator has received and sent, including the responses that were lost.
@@ -153,9 +155,10 @@ impl Group<'_> {
             self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
             return Ok(());
         }
-        (client.epoch, client.reported, client.lost) = (epoch, Some(owned), 0);
+        (client.epoch, client.reported, client.lost) = (epoch, Some(owned.clone()), 0);
         // A join must own nothing, so a member that still has epoch 0 takes no partition.
         if let Some(assigned) = assigned.filter(|_| epoch > 0) {
+            client.before_grants.extend((!assigned.is_subset(&owned)).then_some((epoch, owned)));
             client.assigned = assigned;
         }
         self.take_assignment(name);

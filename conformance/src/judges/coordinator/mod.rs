@@ -6,6 +6,7 @@
 //! | Subject | File |
 //! |---|---|
 //! | the steps | `history` |
+//! | all short histories in a revocation | `scenarios` |
 //! | the random histories | `generate` |
 //! | one play, and its requests | `group` |
 //! | `one-owner`, `member-stays`, `converges` | `members` |
@@ -24,6 +25,7 @@ mod intruders;
 mod late;
 mod members;
 mod offsets;
+mod scenarios;
 
 use std::collections::BTreeSet;
 
@@ -53,6 +55,9 @@ pub(super) const CONVERGES: &str = "converges";
 
 /// The outcome of the bug that KIP-1251 fixed: the sender is a member, and its epoch has risen since.
 const OLDER_OWNER_REFUSED: &str = "an owner's commit was refused after its member epoch had risen";
+
+/// The most events in the histories that a run plays all of. A run with a lower `--count` plays none of them.
+const SHORT_SIZE: usize = 2;
 
 pub(crate) struct Coordinator;
 
@@ -85,8 +90,13 @@ impl Judge for Coordinator {
         BugTest { bug: REJOIN, promise: FORMER_OWNER_REFUSED, exposed_in: &[REJOIN] },
     ];
 
-    fn planned(_: &Hello, _: bool) -> Planned<Step> {
-        Planned { histories: vec![("empty-group".to_owned(), generate::empty_at_fail_over())], scope: None }
+    fn planned(hello: &Hello, is_sample: bool) -> Planned<Step> {
+        let short = scenarios::short(if is_sample { 0 } else { SHORT_SIZE }, &hello.features);
+        let scope = (!is_sample)
+            .then(|| format!("all {} short histories with up to {SHORT_SIZE} events in a revocation", short.len()));
+        let short = short.into_iter().enumerate().map(|(index, steps)| (format!("short-{index}"), steps));
+        let own = ("empty-group".to_owned(), scenarios::empty_at_fail_over());
+        Planned { histories: std::iter::once(own).chain(short).collect(), scope }
     }
 
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {

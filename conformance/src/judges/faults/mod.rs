@@ -7,13 +7,14 @@
 //! |---|---|
 //! | the steps | `history` |
 //! | each KIP's scenario, and all short histories | `scenarios` |
-//! | the random histories | `generate` |
+//! | the random histories | `generate`, `episodes` |
 //! | one play, and its breaches | `play` |
 //! | elections, the ISR and restarts | `controller` |
 //! | messages | `network` |
 //! | the acknowledged records | `record` |
 
 mod controller;
+mod episodes;
 mod generate;
 mod history;
 mod network;
@@ -94,7 +95,9 @@ impl Judge for Faults {
     }
 
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
-        std::iter::once(generate::plain(seed, &hello.features)).chain(generate::unruly(seed, &hello.features)).collect()
+        let features = &hello.features;
+        let second = generate::unruly(seed, features).or_else(|| episodes::history(seed, features));
+        std::iter::once(generate::plain(seed, features)).chain(second).collect()
     }
 
     fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::history::Replica::{A, B, C};
 use super::history::{Replica, Step};
+use crate::judges::extensions;
 use crate::targets::Feature;
 
 const WRITE: Step = Step::WRITE;
@@ -131,14 +132,6 @@ pub(super) fn short(size: usize, features: &BTreeSet<Feature>) -> Vec<Vec<Step>>
     if features.contains(&Feature::Restart) {
         events.extend(Replica::ALL.map(Step::Crash));
     }
-    let mut all = Vec::new();
-    let mut longest = vec![acknowledged(), half_copied(), diverged()];
-    for _ in 0..size {
-        let extend = |history: &Vec<Step>| {
-            events.iter().map(|event| [&history[..], std::slice::from_ref(event)].concat()).collect::<Vec<_>>()
-        };
-        longest = longest.iter().flat_map(extend).collect();
-        all.extend(longest.iter().cloned());
-    }
-    all
+    let events: Vec<_> = events.into_iter().map(|event| vec![event]).collect();
+    extensions(vec![acknowledged(), half_copied(), diverged()], &events, size)
 }

@@ -8,6 +8,7 @@
 //! |---|---|
 //! | `bounds` | the sizes and seeds, under the user's pins |
 //! | `ladder` | the order of the comparisons |
+//! | `off` | a look at the events that are otherwise off |
 //! | `harms` | the result of one comparison in the hunt's terms |
 //! | `differences` | what clients see differently |
 
@@ -15,6 +16,7 @@ mod bounds;
 mod differences;
 mod harms;
 mod ladder;
+mod off;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::resume_unwind;
@@ -42,6 +44,8 @@ const ALONG_STATES: u64 = 20_000;
 /// The search for differences adds one part in this many to the other work, and at most [`MOST_SEEKING`].
 const SEEKING_SHARE: u32 = 4;
 const MOST_SEEKING: Duration = Duration::from_secs(3);
+/// The look at the events that are off adds at most one part in this many.
+const OFF_SHARE: u32 = 8;
 
 /// What the comparison of equal events has covered.
 #[derive(Clone, Default, Serialize, serde::Deserialize, schemars::JsonSchema)]
@@ -136,12 +140,17 @@ impl Hunt<'_> {
         let follow_all = || entries.iter().filter(|entry| run.follow(&entry.case.config, &entry.case.path)).count();
         let (followed, following) = effort::measured(follow_all);
         run.result.covered.counterexamples = followed;
+        let (with_more_events, looking) = self.broken_with_more_events(baseline, budget / OFF_SHARE, limits);
         let mut spent = Duration::ZERO;
         while spent < budget && !run.is_over() {
             let Some(cost) = run.next_batch(budget.saturating_sub(spent)) else { break };
             spent += cost;
         }
-        run.result.spent += following + spent;
+        // These come last, so that the report prefers an example without those events.
+        for (sides, harmful) in &with_more_events {
+            self.enter_harm(sides, harmful, &mut run.result.costs);
+        }
+        run.result.spent += following + looking + spent;
         Some(run.finish())
     }
 }

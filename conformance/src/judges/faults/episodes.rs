@@ -1,0 +1,76 @@
+//! Random histories that string whole incidents together. A mistake in what a replica keeps from one incident shows
+//! only in a later one, and single random steps seldom complete two. Users store seeds, so nothing here may change.
+
+use std::collections::BTreeSet;
+
+use super::history::{Replica, Step};
+use crate::fuzz::dice::{Dice, Limits, rolls};
+use crate::targets::Feature;
+
+const EPISODES: usize = 6;
+const WRITE: Step = Step::WRITE;
+
+/// The second history of every odd seed.
+pub(super) fn history(seed: u64, features: &BTreeSet<Feature>) -> Option<Vec<Step>> {
+    if seed.is_multiple_of(2) {
+        return None;
+    }
+    let (mut leader, mut limits) = (Replica::A, Limits::default());
+    let mut steps = vec![Step::elect(leader), WRITE, Step::CatchUp(Replica::B), Step::CatchUp(Replica::C)];
+    for roll in &rolls(seed ^ (1 << 60), EPISODES) {
+        steps.extend(episode(&mut leader, features, &mut limits.dice(roll)));
+    }
+    Some(steps)
+}
+
+fn episode(leader: &mut Replica, features: &BTreeSet<Feature>, dice: &mut Dice<'_>) -> Vec<Step> {
+    use Step::{CatchUp, DeliverAll, Expand, Learn, Shrink};
+    let old = *leader;
+    let mut followers: Vec<_> = Replica::ALL.into_iter().filter(|it| *it != old).collect();
+    let (one, other) = (followers.swap_remove(dice.below(2)), followers[0]);
+    let write = Step::Write { at: None, records: dice.pick(&[1, 1, 2, 3]) };
+    let (exchange, elect) = (|follower| Step::exchange(follower, None), Step::elect);
+    // A message with the uncommitted record, or with the news that the follower has it.
+    let held = if dice.one_in(2) {
+        vec![Learn(one), write.clone(), Step::exchange(one, Some(one))]
+    } else {
+        vec![Learn(one), write.clone(), exchange(one), Step::exchange(one, Some(old))]
+    };
+    let ending = |replica, dice: &mut Dice<'_>| {
+        let loss = Step::PowerLoss { replica, loses: dice.pick(&[1, 2]) };
+        let kinds = [Step::Restart(replica), Step::Crash(replica), loss];
+        let count = if features.contains(&Feature::PowerLoss) { 3 } else { 2 };
+        let step = features.contains(&Feature::Restart).then(|| dice.pick(&kinds[..count]));
+        step.into_iter().chain([Learn(replica)]).collect::<Vec<_>>()
+    };
+    match dice.below(8) {
+        // The leadership leaves and returns while a message is in flight.
+        0 | 1 => {
+            let back = vec![elect(other), CatchUp(old), elect(old), Learn(one)];
+            let (before, after) = dice.pick(&[(1, 0), (0, 1)]);
+            [held, back, vec![write; before], vec![DeliverAll {}], vec![WRITE; after], vec![CatchUp(other)]].concat()
+        }
+        // An unclean election replaces committed records, between two restarts of the former leader.
+        2 | 3 => {
+            *leader = one;
+            let commit = vec![Shrink(one), Learn(old), write.clone(), CatchUp(other)];
+            let first = if dice.one_in(3) { Vec::new() } else { ending(old, dice) };
+            let replace = vec![elect(one), CatchUp(other), Expand(other), write, CatchUp(old)];
+            [commit, first, replace, ending(old, dice), vec![CatchUp(old), Expand(old)]].concat()
+        }
+        // A follower leaves the ISR and returns within one leader epoch.
+        4 => {
+            let back = vec![Learn(old), WRITE, CatchUp(other), CatchUp(one), Expand(one), write, DeliverAll {}];
+            [held, vec![Shrink(one)], ending(one, dice), back].concat()
+        }
+        // A follower restarts in the middle of its truncation, and then leads or goes on.
+        5 => {
+            *leader = dice.pick(&[one, other]);
+            let diverge = vec![CatchUp(one), write, exchange(one), elect(other), WRITE, Learn(one), exchange(one)];
+            [diverge, ending(one, dice), vec![elect(*leader), WRITE, CatchUp(old)]].concat()
+        }
+        // The leader restarts with a record that only one follower has.
+        6 => [held, ending(old, dice), vec![elect(old), WRITE, DeliverAll {}, CatchUp(other)]].concat(),
+        _ => vec![write, CatchUp(one), Expand(one), CatchUp(other), Expand(other), exchange(one)],
+    }
+}

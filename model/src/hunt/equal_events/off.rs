@@ -1,0 +1,41 @@
+//! Tries the hunt's small sizes with the events that are otherwise off, such as unclean elections.
+//!
+//! Those events permit losses, so only one harm counts here: a property that the baseline keeps in all of those bounds.
+
+use std::time::Duration;
+
+use fencepost_engine::comparison::{Avoided, Harmful, Timing};
+use fencepost_engine::effort;
+use fencepost_engine::limits::Limits;
+
+use crate::compare::Sides;
+use crate::hunt::Hunt;
+
+/// The limit of the baseline's graph.
+const STATES: u64 = 10_000;
+
+impl Hunt<'_> {
+    /// Compares until that has cost `budget`. Returns the harms, and the cost.
+    pub(super) fn broken_with_more_events(
+        &self,
+        baseline: &Self,
+        budget: Duration,
+        limits: &Limits,
+    ) -> (Vec<(Sides, Harmful)>, Duration) {
+        let (mut found, mut spent) = (Vec::new(), Duration::ZERO);
+        let Some(events) = self.plan.events_left_off() else { return (found, spent) };
+        let limits = Limits { states: Some(STATES), ..limits.clone() };
+        for size in &self.plan.sizes {
+            if spent >= budget {
+                break;
+            }
+            let within = self.within(size.clone().with(&events));
+            let Some(sides) = within.and_then(|(question, _)| Sides::new(baseline, self, &question)) else { continue };
+            let (outcome, cost) = effort::measured(|| sides.compared(Timing::Any, None, &limits));
+            let harms = outcome.into_iter().flat_map(|outcome| outcome.comparison.harms);
+            found.extend(harms.filter(|it| it.avoided == Avoided::InTheBounds).map(|it| (sides.clone(), it)));
+            spent += cost;
+        }
+        (found, spent)
+    }
+}
