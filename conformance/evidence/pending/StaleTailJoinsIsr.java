@@ -4,6 +4,7 @@ import harness.Topic;
 import harness.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -23,9 +24,9 @@ public final class StaleTailJoinsIsr extends Scenario {
         cluster.network.cutOff(2);
         idle.writeToLeader("stale", "value");
         busy.writeToLeader("stale", "value");
-        // The high watermark is checkpointed meanwhile.
-        Thread.sleep(1000);
         Path disk = idle.log(2).orElseThrow().folder().getParent();
+        Wait.until("the checkpoint of the high watermarks",
+                () -> Files.readAllLines(disk.resolve("replication-offset-checkpoint")).containsAll(List.of("bug 0 1000", "control 0 1000")));
         cluster.crash(2);
         // A broker in this JVM flushes its logs when it stops. A killed one would have no recovery point for them.
         Files.delete(disk.resolve("recovery-point-offset-checkpoint"));
