@@ -1,0 +1,79 @@
+schema: 1
+id: replication/pending/kafka-21954/with/last-replica-loses-disk
+title: The only replica loses its disk after the others were removed, and is never elected
+protocol: replication
+variant: kafka-4.4
+holds_for: []
+origin: {written: {source: docs/findings/pending-changes.md}}
+rests_on: []
+decisive: 8
+configure: {brokers: [A, B, C], min_isr: 2, elr: true, spare_brokers: [D], log_directories: 2}
+setup: []
+start: {}
+steps:
+# 1. controller: preferred election
+- at: controller
+  do: {control: {elect_preferred: {}}}
+  answer: {metadata: {partition: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B, C]}, replicas: [A, B, C]}}
+# 2. controller: reassignment to [A]
+- at: controller
+  do: {control: {reassign: [A]}}
+  answer:
+    metadata: {partition: {leader: A, leader_epoch: 1, partition_epoch: 1, isr: [A], elr: [B, C]}, replicas: [A]}
+# 3. controller: heartbeat from A, failed directory 0
+- at: controller
+  do: {control: {heartbeat: {broker: A, failed_directory: 0}}}
+  answer:
+    metadata:
+      partition: {leader: null, leader_epoch: 2, partition_epoch: 2, isr: [], elr: [B, C]}
+      last_known_leader: A
+      replicas: [A]
+# 4. controller: A completes a controlled shutdown
+- at: controller
+  do: {control: {stop: A}}
+  answer:
+    metadata:
+      partition: {leader: null, leader_epoch: 2, partition_epoch: 2, isr: [], elr: [B, C]}
+      last_known_leader: A
+      replicas: [A]
+      fenced: [A]
+# 5. controller: A registers with the directories 1
+- at: controller
+  do: {control: {register: {broker: A, directories: [1]}}}
+  answer:
+    metadata:
+      partition: {leader: null, leader_epoch: 2, partition_epoch: 2, isr: [], elr: [B, C]}
+      last_known_leader: A
+      replicas: [A]
+      fenced: [A]
+# 6. controller: heartbeat from A
+- at: controller
+  do: {control: {heartbeat: {broker: A}}}
+  answer:
+    metadata:
+      partition: {leader: null, leader_epoch: 2, partition_epoch: 2, isr: [], elr: [B, C]}
+      last_known_leader: A
+      replicas: [A]
+# 7. controller: A reports its replica in directory 1
+- at: controller
+  do: {control: {assign_directory: {broker: A, directory: 1}}}
+  answer:
+    metadata:
+      partition: {leader: null, leader_epoch: 2, partition_epoch: 3, isr: [], elr: [B, C]}
+      last_known_leader: A
+      replicas: [A]
+      directories: {A: 1}
+# 8. controller: preferred election
+- at: controller
+  do: {control: {elect_preferred: {}}}
+  answer:
+    metadata:
+      partition:
+        leader: null
+        leader_epoch: 2
+        partition_epoch: 3
+        isr: []
+        elr: [B, C]
+      last_known_leader: A
+      replicas: [A]
+      directories: {A: 1}
