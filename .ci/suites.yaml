@@ -445,7 +445,7 @@ targets:
   planted-mistakes:
     guards: The default `test` passes independent implementations, and catches each harmful mistake in them.
     inputs: [conformance/mistakes, conformance/src/judges, conformance/src/replay]
-    each: [1, 2, 3, 4]
+    each: [1, 2, 3, 4, 5]
     needs: [programs]
     run: conformance/mistakes/play_round.py conformance/mistakes/round-{}.toml
   wrong-members:

@@ -45,8 +45,8 @@ const SCOPES: [Scope; 3] = [
             AFTER_FAIL_OVER[1],
         ],
         not_judged: "static and classic members, patterns, changes of topics, rebalance timeouts, delayed heartbeats with \
-                     the current epoch or a subscription, fetches with a stale epoch, an administrator's commits for an \
-                     empty group, error codes and balance",
+                     the current epoch or a subscription, fetches with a stale epoch, which partitions of a stable \
+                     fetch wait for a transaction, an administrator's commits for an empty group, error codes and balance",
     },
     Scope {
         protocol: Protocol::Replication,
@@ -64,7 +64,8 @@ const SCOPES: [Scope; 3] = [
             it::POWER_LOSS,
         ],
         not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, a follower that joins the ISR \
-                     without the whole log, responses to producers, and a crash in the middle of an operation",
+                     without the whole log, metadata out of order, responses to producers, and a crash in the middle \
+                     of an operation",
     },
     Scope {
         protocol: Protocol::Compaction,
@@ -81,7 +82,8 @@ const SCOPES: [Scope; 3] = [
             log::RECORDS_LOST,
             log::RESTART_IN_EVERY_RETENTION,
         ],
-        not_judged: "files, the dirty ratio, segment retention, followers, and a crash in the middle of a cleaning",
+        not_judged: "files, the dirty ratio, segment retention, followers, how soon a record with a future timestamp \
+                     goes, and a crash in the middle of a cleaning",
     },
 ];
 

@@ -12,7 +12,7 @@ use super::commits::{Commits, Sent};
 use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topics_of};
 use super::members::Member;
 use super::offsets::{Inputs, Offsets};
-use super::{MEMBER_STAYS, OWNER_ACCEPTED, STORED};
+use super::{CONVERGES, MEMBER_STAYS, OWNER_ACCEPTED, STORED};
 use crate::assessment::situations;
 use crate::judges::{End, Excuses, INTERNAL_ERROR, Observed, Stage};
 use crate::protocols::fencing::phrases;
@@ -169,7 +169,7 @@ impl Group<'_> {
     }
 
     fn fail_over(&mut self) -> Result<(), Stop> {
-        if self.cause("fail_over", &json!({}))? {
+        if self.cause("fail_over", STORED, &json!({}))? {
             self.fail_overs += 1;
             let members = || self.members.values().map(|member| &member.known).filter(|known| known.is_member);
             self.count_each([
@@ -210,15 +210,15 @@ impl Group<'_> {
             }
         }
         if self.target.as_ref().is_some_and(|last| *last != target) {
-            self.target = self.cause("target", &json!(target))?.then_some(target);
+            self.target = self.cause("target", CONVERGES, &json!(target))?.then_some(target);
         }
         Ok(())
     }
 
     /// Causes an event that no coordinator may refuse. Returns false if the target has skipped it.
-    pub(super) fn cause(&mut self, operation: &str, fields: &Value) -> Result<bool, Stop> {
+    pub(super) fn cause(&mut self, operation: &str, promise: &'static str, fields: &Value) -> Result<bool, Stop> {
         let request = serde_json::from_value(json!({ operation: fields })).expect("a valid operation");
-        match self.request(operation, None, request)? {
+        match self.request(operation, Some(promise), request)? {
             Some(Err(error)) => Err(Stop::Fault(Fault::broken(format!("`{operation}` failed with {error}")))),
             response => Ok(response.is_some()),
         }

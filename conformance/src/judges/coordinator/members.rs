@@ -278,7 +278,8 @@ impl Group<'_> {
             return Ok(());
         }
         self.assign()?;
-        self.member(name).known.is_member = !self.cause("expire", &json!({ "timer": "session", "member": name }))?;
+        self.member(name).known.is_member =
+            !self.cause("expire", MEMBER_STAYS, &json!({ "timer": "session", "member": name }))?;
         if !self.members[&name].known.is_member {
             self.count(EXPIRY);
         }

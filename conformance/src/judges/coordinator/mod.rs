@@ -6,7 +6,7 @@
 //! | Subject | File |
 //! |---|---|
 //! | the steps | `history` |
-//! | all short histories in a revocation | `scenarios` |
+//! | all short histories | `scenarios` |
 //! | the random histories | `generate` |
 //! | one play, and its requests | `group` |
 //! | `one-owner`, `member-stays`, `converges` | `members` |
@@ -92,8 +92,9 @@ impl Judge for Coordinator {
 
     fn planned(hello: &Hello, is_sample: bool) -> Planned<Step> {
         let short = scenarios::short(if is_sample { 0 } else { SHORT_SIZE }, &hello.features);
-        let scope = (!is_sample)
-            .then(|| format!("all {} short histories with up to {SHORT_SIZE} events in a revocation", short.len()));
+        let scope = (!is_sample).then(|| {
+            format!("all {} short histories with up to {SHORT_SIZE} events while a partition moves", short.len())
+        });
         let short = short.into_iter().enumerate().map(|(index, steps)| (format!("short-{index}"), steps));
         let own = ("empty-group".to_owned(), scenarios::empty_at_fail_over());
         Planned { histories: std::iter::once(own).chain(short).collect(), scope }

@@ -169,7 +169,7 @@ impl Group<'_> {
     fn end_transaction(&mut self, name: &'static str) -> Result<(), Stop> {
         let Transaction { producer, mut staged, .. } = self.offsets.open.remove(name).expect("the transaction is open");
         let result = if producer.aborts { "abort" } else { "commit" };
-        if !self.cause("end_transaction", &json!({ "producer": name, "result": result }))? {
+        if !self.cause("end_transaction", STORED, &json!({ "producer": name, "result": result }))? {
             return Err(Stop::Over);
         }
         self.offsets.refused.remove(name);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::history::Name::{A, B};
+use super::history::Name::{A, B, C};
 use super::history::{Name, Nothing, Selection, Step, topics};
 use crate::judges::extensions;
 use crate::targets::Feature;
@@ -15,12 +15,21 @@ pub(super) fn empty_at_fail_over() -> Vec<Step> {
     [A, B].into_iter().flat_map(term).chain([Step::Join(A)]).collect()
 }
 
-/// Every sequence of up to `size` events while `owner` is asked to give partitions to `other`.
-fn in_revocation(counts: [u8; 3], [owner, other]: [Name; 2], size: usize, has_timers: bool) -> Vec<Vec<Step>> {
+/// `owner` is asked to give partitions to `other`.
+fn in_revocation(counts: [u8; 3], [owner, other]: [Name; 2]) -> Vec<Step> {
     let (heartbeat, join) = (Step::Heartbeat, Step::Join);
-    let start = vec![Step::Topics(topics(counts)), join(owner), heartbeat(owner), join(other), heartbeat(owner)];
+    vec![Step::Topics(topics(counts)), join(owner), heartbeat(owner), join(other), heartbeat(owner)]
+}
+
+/// `owner` is about to get the partitions of `other`.
+fn before_grant([owner, other]: [Name; 2]) -> Vec<Step> {
+    vec![Step::Join(owner), Step::Join(other), Step::Settle(Nothing {}), Step::Leave(other)]
+}
+
+fn events([owner, other]: [Name; 2], features: &BTreeSet<Feature>) -> Vec<Vec<Step>> {
+    let heartbeat = Step::Heartbeat;
     let mut events = vec![
-        vec![join(owner)],
+        vec![Step::Join(owner)],
         vec![heartbeat(owner)],
         vec![Step::Reconcile(owner), heartbeat(owner)],
         vec![Step::Reconcile(owner), Step::TimeOut(owner)],
@@ -30,16 +39,20 @@ fn in_revocation(counts: [u8; 3], [owner, other]: [Name; 2], size: usize, has_ti
         vec![Step::Leave(owner)],
         vec![heartbeat(other)],
         vec![Step::Leave(other)],
+        vec![Step::Join(C)],
         vec![Step::FailOver(Nothing {})],
     ];
-    events.extend(has_timers.then(|| vec![Step::Expire(owner)]));
-    extensions(vec![start], &events, size)
+    events.extend(features.contains(&Feature::Timers).then(|| vec![Step::Expire(owner)]));
+    events
 }
 
+/// Every sequence of up to `size` events while a partition moves.
+///
 /// An assignor decides who loses a partition, so each member is the first owner once. With one partition, the loser
 /// keeps nothing, and so has no reason to report again. With two topics, one can end without a subscriber.
 pub(super) fn short(size: usize, features: &BTreeSet<Feature>) -> Vec<Vec<Step>> {
-    let starts = [([1, 0, 0], [A, B]), ([1, 0, 0], [B, A]), ([2, 1, 0], [B, A])];
-    let has_timers = features.contains(&Feature::Timers);
-    starts.into_iter().flat_map(|(counts, members)| in_revocation(counts, members, size, has_timers)).collect()
+    let revocations = [([1, 0, 0], [A, B]), ([1, 0, 0], [B, A]), ([2, 1, 0], [B, A])];
+    let starts = revocations.map(|(counts, members)| (in_revocation(counts, members), members));
+    let starts = starts.into_iter().chain([(before_grant([A, B]), [A, B])]);
+    starts.flat_map(|(start, members)| extensions(vec![start], &events(members, features), size)).collect()
 }

@@ -43,7 +43,7 @@ fn episode(leader: &mut Replica, features: &BTreeSet<Feature>, dice: &mut Dice<'
         let step = features.contains(&Feature::Restart).then(|| dice.pick(&kinds[..count]));
         step.into_iter().chain([Learn(replica)]).collect::<Vec<_>>()
     };
-    match dice.below(8) {
+    match dice.below(9) {
         // The leadership leaves and returns while a message is in flight.
         0 | 1 => {
             let back = vec![elect(other), CatchUp(old), elect(old), Learn(one)];
@@ -71,6 +71,13 @@ fn episode(leader: &mut Replica, features: &BTreeSet<Feature>, dice: &mut Dice<'
         }
         // The leader restarts with a record that only one follower has.
         6 => [held, ending(old, dice), vec![elect(old), WRITE, DeliverAll {}, CatchUp(other)]].concat(),
+        // A follower with an uncommitted record misses two elections, and then talks to its old leader.
+        7 => {
+            let without = BTreeSet::from_iter(dice.one_in(2).then_some(one));
+            let away = vec![Step::Elect { leader: other, without, late: false }, WRITE, CatchUp(old), elect(old)];
+            let back = vec![CatchUp(other), exchange(one), exchange(one), CatchUp(one), Expand(one)];
+            [vec![CatchUp(one), write, exchange(one)], away, back].concat()
+        }
         _ => vec![write, CatchUp(one), Expand(one), CatchUp(other), Expand(other), exchange(one)],
     }
 }

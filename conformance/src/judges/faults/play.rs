@@ -53,6 +53,8 @@ pub(super) struct Play<'a> {
     pub(super) record: Record,
     pub(super) rounds: usize,
     written: usize,
+    /// The epoch and the high watermark that a leader has shown last.
+    latest_offset: Option<(i32, i64)>,
     /// One line for each thing that has happened.
     pub(super) events: Vec<String>,
     pub(super) played: Observed,
@@ -91,6 +93,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, drops_stale: bool) -
         record: Record::default(),
         rounds,
         written: 0,
+        latest_offset: None,
         events: Vec::new(),
         played: Observed::default(),
         breaches: Vec::new(),
@@ -136,7 +139,11 @@ impl Play<'_> {
         let Some(leader) = self.controller.leader() else { return Ok(()) };
         self.events.push("the faults end".to_owned());
         self.learn(leader)?;
-        // Raft's leader commits nothing until it has a record of its own epoch.
+        // Raft's leader commits nothing until it has a record of its own epoch. One that has must not need a further write.
+        let (seen, epoch) = (self.record.seen(leader), self.controller.epoch_of(leader));
+        if seen.log.last().is_some_and(|last| Some(last.1) == epoch && last.0 >= seen.high_watermark) {
+            self.converge(leader)?;
+        }
         self.write(None, 1)?;
         self.converge(leader)?;
         self.deliver_all()?;
@@ -256,6 +263,7 @@ impl Play<'_> {
             let message = format!("the high watermark of {at} is {high_watermark}, but its log ends at {end}");
             self.breach(READABLE, "a high watermark is above its log end", None, message);
         }
+        self.judge_latest_offset(at, high_watermark);
         if let Some(is_protected) = self.controller.acknowledges(at) {
             self.record.acknowledge(at, is_protected);
         } else if let Some(LogRecord(offset, _, name)) = self.record.uncommitted_read(at) {
@@ -295,6 +303,18 @@ impl Play<'_> {
             ),
         };
         self.breach(ACKNOWLEDGED, harm, bug, message);
+    }
+
+    /// A former leader may truncate when it hears of its successor, so this judges only the current one.
+    fn judge_latest_offset(&mut self, at: Replica, high_watermark: i64) {
+        let is_leader = self.controller.leads(at) && self.controller.is_current(at);
+        let Some(epoch) = self.controller.epoch_of(at).filter(|_| is_leader) else { return };
+        let before = self.latest_offset.replace((epoch, high_watermark));
+        if let Some((_, higher)) = before.filter(|before| before.0 == epoch && before.1 > high_watermark) {
+            let message =
+                format!("in epoch {epoch}, the high watermark of {at} falls from {higher} to {high_watermark}");
+            self.breach(READABLE, "a leader's high watermark falls", None, message);
+        }
     }
 
     pub(super) fn breach(

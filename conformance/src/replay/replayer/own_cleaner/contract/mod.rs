@@ -314,6 +314,14 @@ impl Contract {
             let expected = format!("only records that this consumer may read, in order, and not {wrong}");
             wrongs.push((Promise::ReadsAreExact, expected).into());
         }
+        let is_skipped = |entry: &&Entry| {
+            let is_ahead = entry.batch.start >= limit && (read.from..next.unwrap_or(0)).contains(&entry.offset());
+            is_ahead && !entry.may_be_gone
+        };
+        if let Some(skipped) = self.entries.iter().find(is_skipped) {
+            wrongs
+                .push(skipped.breach(Promise::ReadsAreExact, "is not readable yet, so `next` must not pass it").into());
+        }
         // A read that does not advance claims that nothing follows.
         let until = next.filter(|next| *next > read.from || read.batches == Some(0)).unwrap_or(i64::MAX);
         let is_covered = |entry: &Entry| !is_hidden(entry) && entry.batch.end <= reach && entry.offset() < until;
