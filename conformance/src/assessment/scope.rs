@@ -64,8 +64,8 @@ const SCOPES: [Scope; 3] = [
             it::POWER_LOSS,
         ],
         not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, a follower that joins the ISR \
-                     without the whole log, metadata out of order, responses to producers, and a crash in the middle \
-                     of an operation",
+                     without the whole log, metadata out of order, an old high watermark that a crash restores after \
+                     an unclean election, responses to producers, and a crash in the middle of an operation",
     },
     Scope {
         protocol: Protocol::Compaction,

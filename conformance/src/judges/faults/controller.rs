@@ -85,6 +85,10 @@ impl Controller {
         self.term.as_ref().is_some_and(|term| self.epoch_of(replica) == Some(term.epoch))
     }
 
+    pub(super) fn has_just_started_after_unclean_election(&self, replica: Replica) -> bool {
+        self.unclean_epoch > 0 && self.known_by(replica).is_none()
+    }
+
     pub(super) fn has_missed_an_epoch(&self, leader: Replica) -> bool {
         self.applied.get(&leader).is_some_and(|it| it.has_missed_an_epoch)
     }
@@ -236,6 +240,9 @@ impl Play<'_> {
         for operation in [ending, &Operation::Start(Start { keep, ..Start::default() })] {
             self.events.push(format!("{replica}: {}", phrases::operation(operation)));
             self.request(replica, operation)?;
+        }
+        if matches!(ending, Operation::Stop(_)) {
+            self.record.note_clean_shutdown(replica);
         }
         self.network.restart(replica);
         let is_leader = self.controller.leader() == Some(replica);

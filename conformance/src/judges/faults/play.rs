@@ -29,7 +29,7 @@ const SPARE_ROUNDS: usize = 20;
 
 /// The reason why a history ends early.
 pub(super) enum Stop {
-    /// A breach or a skipped restart has left the replicas' state unknown.
+    /// A breach, a skipped restart or an outdated checkpoint has left the replicas' state unknown.
     Over,
     Fault(Fault),
 }
@@ -214,6 +214,10 @@ impl Play<'_> {
             return Err(Stop::Fault(Fault::broken(message)));
         };
         let seen = Seen { log, high_watermark };
+        if self.controller.has_just_started_after_unclean_election(at) && self.record.is_outdated_checkpoint(at, &seen)
+        {
+            return Err(Stop::Over);
+        }
         if seen != *self.record.seen(at) {
             self.events.push(format!("  {at} has {}", describe(&seen)));
             self.record.note(at, seen);

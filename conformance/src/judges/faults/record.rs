@@ -26,9 +26,18 @@ impl Seen {
     }
 }
 
+/// What a replica's disk can hold since its last clean shutdown, if it stores its high watermark only now and then.
+#[derive(Clone, Copy, Default)]
+struct Checkpoint {
+    highest: i64,
+    /// True if the replica has removed a record below that offset.
+    is_outdated: bool,
+}
+
 #[derive(Default)]
 pub(super) struct Record {
     seen: [Seen; Replica::ALL.len()],
+    checkpoints: [Checkpoint; Replica::ALL.len()],
     /// The replicas that have had each record at some time.
     holders: BTreeMap<RecordName, BTreeSet<Replica>>,
     /// The records that a leader's high watermark has covered, even if Kafka's conditions no longer protect them.
@@ -48,7 +57,24 @@ impl Record {
         for record in &seen.log {
             self.holders.entry(record.2.clone()).or_default().insert(replica);
         }
+        let (before, checkpoint) = (&self.seen[replica as usize], &mut self.checkpoints[replica as usize]);
+        checkpoint.is_outdated |= before.log.iter().any(|old| old.0 < checkpoint.highest && !seen.log.contains(old));
+        checkpoint.highest = checkpoint.highest.max(seen.high_watermark);
         self.seen[replica as usize] = seen;
+    }
+
+    pub(super) fn note_clean_shutdown(&mut self, replica: Replica) {
+        self.checkpoints[replica as usize] =
+            Checkpoint { highest: self.seen(replica).high_watermark, is_outdated: false };
+    }
+
+    /// True if the replica starts with an earlier high watermark of its own, which now covers an uncommitted record.
+    /// Only an unclean election replaces the records that it stood for, and Kafka promises nothing then.
+    pub(super) fn is_outdated_checkpoint(&self, replica: Replica, started: &Seen) -> bool {
+        let Checkpoint { highest, is_outdated } = self.checkpoints[replica as usize];
+        is_outdated
+            && started.high_watermark <= highest.min(started.end())
+            && started.covered().any(|record| !self.readable.contains(&record.2))
     }
 
     pub(super) fn has_had(&self, replica: Replica, record: &LogRecord) -> bool {
