@@ -110,3 +110,26 @@ fn the_report_counts_each_situation_and_says_what_is_not_judged() {
     assert_contains(&report, " 3  an administrator's commit without an epoch\n");
     assert_contains(&report, "The promises of a coordinator do not judge static and classic members");
 }
+
+#[test]
+fn a_leaders_high_watermark_must_not_fall() {
+    let code = include_str!("../../mistakes/hash_replica.py");
+    let falls = ("max(self.high_watermark, min([len(self.log), *lengths]))", "min([len(self.log), *lengths])");
+    let history = "[elect: {leader: A, without: [C]}, write: {records: 1}, catch_up: B, catch_up: C, expand: C]";
+    for (changes, exit) in [(&[falls][..], 1), (&[], 0)] {
+        let sandbox = changed(code, changes);
+        sandbox.write("h.yaml", &format!("{{promise: only-committed-readable, steps: {history}}}"));
+        let report = sandbox.run(&format!("{TEST} h.yaml --saved-only --target 'python3 driver.py'"), exit);
+        assert_eq!(report.contains("the high watermark of A falls from 1 to 0"), exit == 1, "{report}");
+    }
+}
+
+/// Kafka's classes do the same as the reference in these steps.
+#[test]
+fn a_crash_after_an_unclean_election_may_restore_an_old_high_watermark() {
+    let sandbox = Sandbox::new();
+    let history = "[elect: {leader: A}, write: {records: 1}, shrink: B, catch_up: C, restart: A, elect: {leader: B}, \
+                   catch_up: C, write: {records: 1}, catch_up: A, crash: A]";
+    sandbox.write("h.yaml", &format!("{{promise: only-committed-readable, steps: {history}}}"));
+    sandbox.run(&format!("{TEST} h.yaml --saved-only --target reference"), 0);
+}
