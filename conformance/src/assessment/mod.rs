@@ -156,7 +156,9 @@ impl Assessment {
     pub(crate) fn describe_unjudged_steps(&self) -> Option<String> {
         let count = self.unjudged_steps();
         let steps = counted(count, "step", "steps");
-        (count > 0).then(|| format!("{steps} after known failures, which left the target's state unknown."))
+        (count > 0).then(|| {
+            format!("{steps} of traces or histories after known failures, which left the target's state unknown.")
+        })
     }
 
     /// The results with a wrong response or state that the user has not accepted.

@@ -41,6 +41,10 @@ pub(crate) trait Side {
     fn violation(&self, question: &Question, property: usize, limits: &Limits) -> Result<Option<Case>, StopReason>;
     /// A violation with the same cause that this side is known to have in other bounds.
     fn elsewhere(&self, cause: &Cause, case: &Case) -> Option<Case>;
+    /// False if [`Self::elsewhere`] has left this side's settings for that violation.
+    fn has_own_settings(&self, _: &Case) -> bool {
+        true
+    }
     /// The budgets with which a fix must hold too, each with its higher value.
     fn raised_budgets(&self, config: &ResolvedConfig) -> Vec<(String, String)>;
 }
@@ -164,7 +168,13 @@ impl<S: Side> Comparison<'_, S> {
         let script = case.config.instance.script(&case.path);
         let violates = |property| diagnoser.case(own.clone(), property, &script).is_some();
         match (found, design.elsewhere(cause, case), counterparts.last()) {
-            (_, Some(elsewhere), _) if is_stopped() || violates(case.property) => Presence::Elsewhere(elsewhere),
+            (_, Some(elsewhere), _) if is_stopped() || violates(case.property) => {
+                if design.has_own_settings(&elsewhere) {
+                    Presence::Elsewhere(elsewhere)
+                } else {
+                    Presence::Undecided(Doubt::OtherSettings)
+                }
+            }
             (.., Some((_, config)))
                 if config.is_patched && !behaviour::differs_near(&case.config, config, &case.path, self.limits) =>
             {

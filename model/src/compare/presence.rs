@@ -21,6 +21,8 @@ pub(crate) enum Doubt {
     Permitted,
     #[error("the settings rule out its bounds")]
     RuledOut,
+    #[error("the design has it under other settings, so larger bounds can have it under yours")]
+    OtherSettings,
     #[error("no search finds endless work")]
     Endless,
     #[error("these steps end in another violation there, and other bounds have this cause")]

@@ -288,7 +288,11 @@ impl Coverage {
             occurred: occurred.into_iter().map(str::to_owned).collect(),
             not_checked: rest.unchecked.iter().map(|left| left.when.to_owned()).collect(),
             // A hunt that has ended at its cause was not meant to cover more.
-            warnings: if hunt.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
+            warnings: [
+                hunt.design.warnings.clone(),
+                if hunt.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
+            ]
+            .concat(),
             absent_pins: rest.absent_faults(&|key| is_pinned(key) && !is_accepted(key)),
             gaps: scope::gaps(instance, &rest),
             not_exercised: rest.not_exercised.into_iter().map(str::to_owned).collect(),

@@ -503,11 +503,8 @@ pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
     for outcome @ HuntResult { label, coverage: covered, .. } in outcomes {
         let [tried, absent] = covered.brief();
         let failure = (outcome.conclusion().exit_code() != 0).then(|| totals(outcome));
-        rows += &row(
-            &label.name,
-            failure.as_deref(),
-            &format!("{} Covered: {tried}. Not covered: {absent}.", headline(outcome)),
-        );
+        let absent = if absent.is_empty() { absent } else { format!(" Not covered: {absent}.") };
+        rows += &row(&label.name, failure.as_deref(), &format!("{} Covered: {tried}.{absent}", headline(outcome)));
         sections.extend(outcome.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
         let told =
             findings(outcome, &|entry| is_notable(outcome, entry) || !outcome.is_changed && outcome.fails(entry));

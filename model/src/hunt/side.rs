@@ -86,6 +86,10 @@ impl Side for Hunt<'_> {
         self.shown(&own).map(|entry| entry.case).or_else(|| replayed.find(has_cause))
     }
 
+    fn has_own_settings(&self, case: &Case) -> bool {
+        self.diagnoser.pinned.iter().all(|key| case.config.bound(key) == self.design.bound(key))
+    }
+
     /// Each budget that the bounds use and that the user has not pinned, with its next value.
     fn raised_budgets(&self, config: &ResolvedConfig) -> Vec<(String, String)> {
         let mut all = Vec::new();

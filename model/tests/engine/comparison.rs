@@ -285,3 +285,14 @@ fn a_property_that_breaks_only_after_an_unclean_election_fails_unless_the_user_r
     expect(&Folder::new(), hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);
     expect(&Folder::new(), &format!("{hunt} --set unclean=false"), 0, &["no added harm found"]);
 }
+
+#[test]
+fn every_example_of_a_design_has_its_settings_and_every_report_has_the_cost_of_its_rule() {
+    let folder = Folder::new();
+    let hunt = format!("hunt replication/4.3 --set min.insync.replicas=2 --rule watermark_check=at-once {HUNT}");
+    let text = expect(&folder, &hunt, 0, &["undecided   resent-proposal"]);
+    for entry in folder.report()["verdicts"].as_array().expect("a list") {
+        assert!(entry["command"].as_str().expect("a command").contains("min_isr=2"), "{entry}");
+    }
+    assert!([text, read(&folder, "j"), read(&folder, "m")].iter().all(|report| report.contains("no safe fix")));
+}
