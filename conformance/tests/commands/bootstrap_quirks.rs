@@ -424,6 +424,7 @@ fn a_broker_is_compared_with_a_release_only_if_the_user_names_one() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_broker_without_kip_848_is_tested_by_the_commits_of_classic_groups() {
     let test = Test::new();
     let command = format!("fencepost-conformance test --bootstrap {} --protocol fencing", test.broker.address);

@@ -25,6 +25,7 @@ fn each_named_protocol_needs_a_compared_trace() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn without_a_selection_each_claimed_protocol_needs_one() {
     let sandbox = Sandbox::new();
     let line = format!("fencepost-conformance replay --target 'python3 faulty.py only {PASSING}'");

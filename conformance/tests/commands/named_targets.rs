@@ -90,6 +90,7 @@ fn a_consumers_empty_response_equals_none() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn kip_320_is_decided_by_responses_alone() {
     for (protocol, features, right, wrong) in [
         ("replication", &["cluster"][..], "kafka-4.4", "kafka-4.4+requests-not-fenced"),

@@ -64,6 +64,7 @@ fn an_id_selects_only_its_trace_and_the_failure_shows_the_logs() {
 
 /// The law: with the target in place of its placeholder, each printed command fails again in the same way.
 #[test]
+#[ignore = "runs in the regression run"]
 fn each_printed_command_repeats_its_failure() {
     let sandbox = with_mistake(REPLICAS, BY_OFFSET);
     let old = target("kafka-4.2", &json!({ "protocols": ["fencing"] }));

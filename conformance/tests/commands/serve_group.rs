@@ -22,6 +22,7 @@ fn a_correct_member_passes_under_both_protocols() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn each_rule_fails_on_its_planted_bug() {
     let cases = [
         (

@@ -253,6 +253,7 @@ fn the_reference_starts_with_the_result_of_a_named_bug() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_truncated_marker_must_open_its_transaction_again() {
     let log = LOG.replace("set(sys.argv[1:])", "{'truncates'}");
     assert_is_caught(&log, ("it.decided_at >= offset:", "it.decided_at > offset:"), 12, "reads-are-exact");

@@ -94,6 +94,7 @@ fn assert_lines_follow_the_rule(releases: &[KafkaRelease], given: &Given) -> usi
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn the_short_report_has_a_line_for_each_common_bug_and_likely_loss_and_counts_the_other_losses() {
     let lines: usize =
         cases().iter().map(|(releases, values)| assert_lines_follow_the_rule(releases, &given(values))).sum();
@@ -172,6 +173,7 @@ fn targets(text: &str) -> Vec<KafkaRelease> {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
     let mut compared = 0;
     for (releases, values) in cases() {

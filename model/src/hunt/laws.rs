@@ -61,6 +61,7 @@ fn assert_laws(model: &str, seed: u64) -> usize {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_design_equals_itself_and_undoing_a_fix_adds_what_applying_it_fixes() {
     assert!(assert_laws("gaps", 0) + assert_laws("consumer", 0) >= 2);
 }

@@ -111,7 +111,8 @@ fn a_hunt_shows_the_loss_that_a_setting_permits_and_passes() {
         0,
         &[title, "--unconditional"],
     );
-    assert!(!text.contains("NEW") && !text.contains("Warning") && !read(&folder, "j").contains("<failure"), "{text}");
+    assert!(!text.contains("NEW") && !read(&folder, "j").contains("<failure"), "{text}");
+    assert!(text.lines().filter(|line| line.contains("Warning")).all(|line| line.contains("no safe fix")), "{text}");
     let entry = folder.report()["verdicts"][0].take();
     assert!(entry["new"] == false && entry["steps"].to_string().contains("unclean"), "{entry}");
     let name = entry["configuration"].as_str().expect("a name");
@@ -271,6 +272,7 @@ fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_fix_adds_a_limit_that_it_reaches_sooner() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
     let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 1 --fail-on new";

@@ -77,6 +77,7 @@ fn a_larger_replication_factor_hides_no_loss() {
 
 /// With this rule, the steps of `stale-future-replica` need one more write.
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_bug_that_needs_one_more_event_is_not_fixed() {
     let folder = Folder::new();
     expect(&folder, &format!("hunt replication/4.4 --rule epoch_mark=first-append {HUNT}"), 1, &[]);
@@ -98,6 +99,7 @@ fn write_question(folder: &Folder, text: &str) {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_file_accepts_a_harm_only_with_its_cause() {
     let folder = Folder::new();
     let design = "configuration: controller/4.4/general\nrules: {deletion_waits_for_fenced: true}\n";
@@ -134,6 +136,7 @@ fn an_expected_stall_does_not_accept_the_other_harms_of_its_cause() {
 
 /// The rule acts only after an unclean election.
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_rule_that_a_file_leaves_untested_must_act_in_one_of_its_hunts() {
     let folder = Folder::new();
     let design = "configuration: tiering/4.4/general\nrules: {reads_within_epochs: true}\n";
@@ -149,6 +152,7 @@ fn a_question_that_tests_nothing_is_an_error_in_its_first_line_too() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_spare_broker_hides_no_cost() {
     for brokers in [3, 4] {
         let hunt = format!("hunt controller/4.4 --rule election_completes_reassignment=true --set brokers={brokers}");
@@ -165,6 +169,7 @@ fn a_rule_that_fixes_a_long_counterexample_has_taken_effect() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_cost_shows_in_a_larger_group_too() {
     let hunt = "hunt fencing/fixed --rule heartbeat_fields=all --set members=3 --effort 1 --fail-on new";
     expect(&Folder::new(), hunt, 1, &["Added: ", "group-epochs-monotonic"]);
@@ -241,6 +246,7 @@ fn a_setting_does_not_fix_a_loss_that_it_still_permits() {
 
 /// With each of these changes, the experiments in the changed design cannot name one of Kafka's own violations.
 #[test]
+#[ignore = "runs in the regression run"]
 fn an_unchanged_violation_keeps_the_name_that_it_has_in_the_baseline() {
     let folder = Folder::new();
     for design in ["classic/4.4+generation-not-checked", "compaction/4.4 --rule KIP-534=undone"] {
@@ -280,6 +286,7 @@ fn a_kip_does_not_list_a_fault_as_both_covered_and_not_covered() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_property_that_breaks_only_after_an_unclean_election_fails_unless_the_user_rules_those_out() {
     let hunt = "hunt tiering/4.4+read-ignores-epoch --effort 3 --threads 1 --no-stored-paths";
     expect(&Folder::new(), hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);

@@ -53,6 +53,7 @@ fn every_question_has_its_own_pages_under_its_title() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_hunts_fixed_violations_are_compared_with_the_change() {
     let folder = Folder::new();
     folder.run("hunt fencing/4.4 --rule current_epoch=checked-while-behind --effort 1 --json r.json");

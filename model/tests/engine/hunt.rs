@@ -204,6 +204,7 @@ fn a_page_compares_with_the_one_rule_that_fixes_its_bug() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_third_broker_does_not_hide_a_regression() {
     let hunt = "hunt replication/fixed --effort 1 --fail-on new --until new --set replication.factor=3 --set min.insync.replicas=2";
     for rule in ["future_replica=asks-once", "KIP-279=undone", "KIP-903=undone"] {
@@ -256,6 +257,7 @@ fn an_entry_lists_no_property_of_another_cause() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for() {
     let hunt =
         "hunt compaction/kafka-4.4 --effort 1 --fail-on new --set cleanup.policy=compact --set delete.retention.ms=1";
@@ -265,6 +267,7 @@ fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for(
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn the_controller_and_tiering_also_keep_their_settings() {
     for (model, setting, change) in [
         ("controller", "min.insync.replicas=2", ":settings="),

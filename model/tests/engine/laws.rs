@@ -36,6 +36,7 @@ fn with(family: &Family<'_>, start: &Design, fixes: &[&Bug], state: &str) -> Des
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_fix_moves_a_design_only_in_its_own_direction_and_its_own_keys() {
     for_each_model(|family, names, fixes| {
         for (name, fix) in names.iter().flat_map(|name| fixes.iter().map(move |fix| (name, *fix))) {

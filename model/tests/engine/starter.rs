@@ -34,6 +34,7 @@ fn unclean_elections_fail_the_starter_of_replication() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn the_starter_of_every_other_model_passes_and_fails_with_its_unsafe_change() {
     let listing = expect(&Folder::new(), "check --list '*/general'", 0, &[]);
     let protocols: Vec<_> =

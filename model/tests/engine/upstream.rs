@@ -56,7 +56,7 @@ fn a_patch_release_has_the_changes_of_its_candidate_and_says_that_it_is_unseen()
     let (_, printed) = folder.run("check tiering/4.4.1/bootstrap --print-config");
     assert!(printed.contains("downloads_first: true"), "{printed}");
     for (release, is_unseen) in [("4.4.0", false), ("4.4.1", true)] {
-        let (_, text) = folder.run(&format!("check gaps/{release}/general:writes=1"));
+        let (_, text) = folder.run(&format!("check gaps/{release}/general:writes=1 --verbose"));
         assert_eq!(crate::answers::words(&text).contains("The last known release of this line"), is_unseen, "{text}");
     }
 }
@@ -70,6 +70,7 @@ fn the_name_of_a_pending_change_leads_to_its_review() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_review_shows_the_loss_of_a_cause_that_also_stalls() {
     let (code, text) = Folder::new().run("hunt replication/4.4 --rule KAFKA-18477=applied --effort 1");
     assert_eq!(code, 1, "{text}");

@@ -30,6 +30,7 @@ pub(crate) fn is_recorded(model: &str, rule: &str, harmful: &Harmful) -> bool {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn each_listed_change_does_its_harm() {
     let mut missed = Vec::new();
     for [name, change, expected] in entries() {
