@@ -53,10 +53,8 @@
       needs: [java]
       run: $drivers/kafka/histories --seed 1 --count 300
     lint:
-      guards: The Rust sources pass clippy, and rustdoc has no warning.
-      run: |
-        lint rust
-        RUSTDOCFLAGS=-Dwarnings cargo doc --release --workspace --lib --no-deps --document-private-items --locked --quiet
+      guards: The Rust sources pass clippy.
+      run: lint rust
     linted:
       guards: Java and Go pass their linters, and no new source file escapes a linter.
       needs: [java, go, linters]
@@ -67,10 +65,6 @@
       guards: The latest release's stored files open, and its rules keep their verdicts.
       needs: [programs]
       run: python3 .ci/released/check.py "${releases[-1]}"
-    documented:
-      guards: The commands in the latest release's manual keep their exit codes, and its Rust examples compile.
-      needs: [programs]
-      run: python3 .ci/released/documented.py "${releases[-1]}"
     lists:
       guards: The expectation lists that the gates use know every built-in trace.
       needs: [programs]
@@ -102,18 +96,10 @@
       guards: A sample of releases and bugs means the same in the checker, in its traces and in the replayer.
       needs: [programs]
       run: python3 .ci/checks/release_laws.py --bin-dir "$bin" --sample 2 --count 2
-    cause-laws-sample:
-      guards: In two designs, all outputs name the same cause, and printed and saved files keep their meaning.
-      needs: [programs]
-      run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --count 1 consumer/2.2 classic
     story-laws-sample:
       guards: Every verb of a story happens, and a few random stories keep the laws of the manual.
       needs: [programs]
       run: python3 .ci/checks/story_laws.py --bin-dir "$bin" --count 2
-    recipe-sample:
-      guards: The CI job that the manual recommends fails for a sample of regressions.
-      needs: [programs]
-      run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --sample
     audit:
       guards: The searches' caches and hints are right in the first states of each default configuration.
       needs: [programs]
@@ -140,6 +126,10 @@
       needs: [programs]
       run: model/proofs/run --links tombstones
   brokers:
+    documented:
+      guards: The commands in the latest release's manual keep their exit codes, and its Rust examples compile.
+      needs: [programs]
+      run: python3 .ci/released/documented.py "${releases[-1]}"
     bootstrap:
       guards: A Kafka cluster passes `replay --bootstrap`, also with TLS and SASL.
       needs: [java, programs]

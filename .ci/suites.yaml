@@ -31,6 +31,10 @@ release:
     inputs: [MANIFESTS, .ci/archive]
     needs: [programs]
     run: FENCEPOST_BIN=$bin bash .ci/checks/archive.sh
+  rustdoc:
+    guards: The documentation of the Rust libraries has no warning.
+    inputs: [RUST]
+    run: RUSTDOCFLAGS=-Dwarnings cargo doc --release --workspace --lib --no-deps --document-private-items --locked --quiet
   rust-example:
     guards: The example of a target in Rust passes.
     inputs: [conformance/drivers/rust-example, conformance/src/lib.rs, conformance/src/targets, fixtures/src]
@@ -47,6 +51,11 @@ models:
     guards: The tests pass in the profile `dev`, which checks for overflow.
     inputs: [ENGINE, MODELS, EXPORTERS, REFERENCE]
     run: cargo test --workspace --no-fail-fast
+  recipe-sample:
+    guards: The recommended CI job fails for one change of each kind in each model.
+    inputs: [CHECKER, MODELS]
+    needs: [programs]
+    run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --sample
   slow-tests:
     guards: The tests that the README's command ignores pass.
     inputs: [RUST]

@@ -36,6 +36,7 @@ fn without_a_selection_each_claimed_protocol_needs_one() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_partial_driver_passes_although_it_declines_most_traces() {
     assert_contains(&Sandbox::new().run(&format!("{PARTIAL} --format json"), 0), "\"kind\": \"declined\"");
 }

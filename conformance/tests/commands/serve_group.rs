@@ -103,6 +103,7 @@ fn every_report_counts_the_repeats_that_pass_only_with_seeks() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_released_list_accepts_a_commit_that_is_too_low_under_its_former_outcome() {
     let sandbox = Sandbox::new();
     let message = "outcome: expected correct, got released a partition without committing";

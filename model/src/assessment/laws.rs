@@ -133,6 +133,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(96))]
 
     #[test]
+    #[ignore = "runs in the regression run"]
     fn the_rule_of_the_short_report_holds_for_any_settings(
         release in any_release(),
         values in prop::sample::subsequence(VALUES.to_vec(), 0..=VALUES.len()),
@@ -141,6 +142,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "runs in the regression run"]
     fn files_clear_the_minimum_only_without_elr_and_no_advice_lowers_it(
         release in any_release(),
         minimums in prop::array::uniform3(prop::option::weighted(0.8, 1..4u8)),

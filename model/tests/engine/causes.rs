@@ -100,6 +100,7 @@ fn a_limit_is_named_on_every_variant() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_hunt_shows_the_loss_that_a_setting_permits_and_passes() {
     let folder = Folder::new();
     let hunt = "hunt replication/fixed --rule watermark_check=at-once --set unclean.leader.election.enable=true \

@@ -35,6 +35,7 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
     let folder = Folder::new();
     let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}");
@@ -66,6 +67,7 @@ fn a_counterexample_that_only_the_change_has_is_decided_on_its_own_events() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_larger_replication_factor_hides_no_loss() {
     for change in [
         "--rule last_member_is_remembered=true --set replication.factor=3",

@@ -24,6 +24,7 @@ set: {controlled.shutdown.enable: false, min_isr: 2, chosen: 1}";
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_hunt_does_not_ask_for_kafkas_name_of_a_key_that_the_file_already_uses() {
     for (keys, is_ignored) in [
         ("set: {min_isr: 2, min.insync.replicas: 2}", false),

@@ -71,6 +71,7 @@ fn every_printed_name_works_in_findings_and_show() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_jira_report_has_every_part_and_none_of_our_terms() {
     let folder = Folder::new();
     let all = entries(&folder, "");

@@ -282,6 +282,7 @@ fn the_controller_and_tiering_also_keep_their_settings() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn every_cause_is_in_the_users_own_design() {
     let hunt = "hunt fencing/fixed --rule commit_check=none --effort 1 --fail-on new --verbose";
     let text = expect(&Folder::new(), hunt, 1, &["FAIL  Added: no-zombie-commit is violated"]);

@@ -64,6 +64,7 @@ fn a_fix_moves_a_design_only_in_its_own_direction_and_its_own_keys() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn the_order_of_fixes_in_one_direction_does_not_matter() {
     for_each_model(|family, names, fixes| {
         for seed in 0..100 {

@@ -109,6 +109,7 @@ fn a_brief_table_equals_the_full_search_on_random_bounds() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_column_ends_when_all_its_rows_have_failed() {
     let thousands = |flags: &str| {
         let text = expect(&Folder::new(), &format!("check KIP-279 --set start.records=2 {flags}"), 0, &[]);
