@@ -177,7 +177,11 @@ def export_with_old_citations(old: Path, model: Path, conformance: Path) -> None
     shutil.unpack_archive(CITATIONS / "export.tar.xz", folder := old / "export")
     goals = ["consumer/late-hearing/*", "fencing/classic-group/*rejoining*", "replication/controller/*mutant*"]
     goals += ["replication/fast-fail-over/*", "replication/gaps/*"]
-    run(old, model, "export", *goals, f"--directory={folder}", "--check")
+    report = run(old, model, "export", *goals, f"--directory={folder}", "--check", codes=(0, 1))
+    differing = re.findall(r"^(?:.*/export/)?([a-z0-9/-]+)(?:\.yaml(?::\d+)?)?: ", report, re.MULTILINE)
+    if not re.search(rf"\b{len(differing) or '(0|[Nn]o)'} problems?\b", report):
+        sys.exit(report)
+    require_corrected(CITATIONS.name, {(name, "") for name in differing}, "these exported traces changed")
     require_passes(CITATIONS.name, old, conformance, folder)
 
 

@@ -82,8 +82,7 @@ impl Requirements {
         Self { arguments: others.collect(), files, ..Self::default() }
     }
 
-    /// Adds the trace's file, unless the trace is built in. An unchanged copy of a built-in trace counts as that trace,
-    /// wherever it lies.
+    /// Adds the trace's file, unless the trace is built in. A copy of a built-in trace counts as that trace.
     pub(crate) fn add_trace(&mut self, fixture: &Fixture) {
         if !names_bugs(&fixture.source) && !is_built_in(fixture) {
             self.files.entry(fixture.source.clone()).or_default().push(fixture.id().clone());
@@ -91,14 +90,16 @@ impl Requirements {
     }
 }
 
-/// The text decides, so that the result does not depend on a folder's name. Other line ends are no change.
+/// An unchanged copy can lie anywhere, and have other line ends. One under its id, where `export` and a clone have it,
+/// can also have the text of an earlier release.
 fn is_built_in(fixture: &Fixture) -> bool {
     let Some(ours) = corpus::files().iter().find(|file| file.id == fixture.id().as_str()) else { return false };
     let path = Path::new(&fixture.source);
     if !path.is_file() {
         return fixture.source == ours.path;
     }
-    std::fs::read_to_string(path).is_ok_and(|text| text.lines().eq(ours.text.lines()))
+    path.with_extension("").ends_with(ours.id)
+        || std::fs::read_to_string(path).is_ok_and(|text| text.lines().eq(ours.text.lines()))
 }
 
 impl Assessment {
