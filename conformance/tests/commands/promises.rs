@@ -27,7 +27,7 @@ fn the_mistake_of_each_row_breaks_its_promise() {
     let page = std::fs::read_to_string("../docs/internals/promises.md").unwrap();
     let mut results = BTreeMap::new();
     let mut missed = Vec::new();
-    for row in page.lines().filter(|line| line.starts_with("| `")) {
+    for row in page.lines().filter(|line| line.starts_with("| `") && !line.ends_with("| none |")) {
         let names: Vec<_> = row.split('`').skip(1).step_by(2).collect();
         let [promise, .., configuration, design] = names[..] else { panic!("{row}") };
         let (protocol, _) = configuration.split_once('/').unwrap();

@@ -1,6 +1,7 @@
 """Runs a driver, and responds in its place from some step on: failing_driver.py skips|throws|stops STEP COMMAND..."""
 
 import json
+import os
 import subprocess
 import sys
 
@@ -9,13 +10,16 @@ RESPONSES = {"skips": {"skipped": "connection refused"}, "throws": {"error": "UN
 
 def main() -> None:
     mode, first_step, *command = sys.argv[1:]
-    steps = 0
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as driver:
+    # A run starts its driver several times, so the steps are counted in a file, with one byte each.
+    with (
+        open(f"steps-{mode}-{first_step}", "ab", buffering=0) as steps,
+        subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as driver,
+    ):
         assert driver.stdin and driver.stdout
         for line in sys.stdin:
             request = json.loads(line)
-            steps += request["cmd"] == "step"
-            has_failed = steps >= int(first_step)
+            steps.write(b"." * (request["cmd"] == "step"))
+            has_failed = os.fstat(steps.fileno()).st_size >= int(first_step)
             if request["cmd"] == "bye" or (has_failed and mode == "stops"):
                 return
             if has_failed and request["cmd"] == "step":

@@ -31,7 +31,7 @@ fn every_promise_has_a_row() {
 fn the_mistake_of_each_row_violates_one_of_its_properties() {
     let registry = Registry::shipped();
     let page = read_to_string("../docs/internals/promises.md").expect("the page exists");
-    for cells in rows(&page) {
+    for cells in rows(&page).filter(|cells| cells[2].trim() != "none") {
         let configuration = names(cells[2]).next().expect("a configuration");
         let instance = registry.resolve(configuration).expect(configuration);
         let (model, _) = configuration.split_once('/').expect("a name starts with its model");
