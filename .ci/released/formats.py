@@ -188,7 +188,12 @@ def export_with_old_citations(old: Path, model: Path, conformance: Path) -> None
 def list_with_messages(old: Path, conformance: Path) -> None:
     """An expectation list still accepts the failures whose wording it has stored."""
     options = ["--protocol=fencing", "--variant=no-fencing", "--hold-against=all"]
-    run(old, conformance, "replay", *options, f"--expect={CITATIONS}/no-fencing.yaml")
+    stored = CITATIONS / "no-fencing.yaml"
+    # The list is not pinned, so a trace that is newer than it would be a new failure.
+    listed = re.findall(r"^- trace: (\S+)$", stored.read_text(), re.MULTILINE)
+    report = run(old, conformance, "replay", *listed, *options, f"--expect={stored}")
+    if f" {len(listed)} known" not in report:
+        sys.exit(report)
 
 
 def list_with_harms(old: Path, conformance: Path) -> None:
