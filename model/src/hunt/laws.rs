@@ -8,7 +8,7 @@ use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 
 use super::{Entry, Hunt, HuntResult, Label, Options};
-use crate::compare::Effect;
+use crate::compare::{Effect, Presence};
 use crate::embedded::MODELS;
 
 /// A design with a random fix of a finding, and the same design without it. Another random fix is in both.
@@ -56,7 +56,13 @@ fn assert_laws(model: &str, seed: u64) -> usize {
     let itself = compared(&registry, &with, &with, seed);
     assert_eq!(names(&itself, Effect::Unchanged).len(), itself.entries.len() + itself.fixed.len(), "{with:?}");
     let (applied, undone) = (compared(&registry, &with, &without, seed), compared(&registry, &without, &with, seed));
-    assert_eq!(names(&undone, Effect::Added), names(&applied, Effect::Fixed), "{with:?}");
+    let (added, fixed) = (names(&undone, Effect::Added), names(&applied, Effect::Fixed));
+    assert!(fixed.is_subset(&added), "{with:?}: {fixed:?} {added:?}");
+    // A fix can also prevent a harm after some events, although its cause remains after others.
+    for entry in undone.entries.iter().filter(|entry| entry.is_added() && !fixed.contains(&entry.name())) {
+        let presence = entry.compared.as_ref().map(|one| &one.presence);
+        assert!(matches!(presence, Some(Presence::Avoided { .. })), "{with:?}: {}", entry.name());
+    }
     names(&applied, Effect::Fixed).len()
 }
 

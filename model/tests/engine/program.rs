@@ -58,6 +58,7 @@ fn every_help_example_runs() {
             // Run only the part of the example before any pipe, because the program after it is not built with this
             // crate.
             let example = line.split(['#', '|']).next().expect("a command").trim();
+            let example = example.replace("../main/target/release/fencepost-model", "fencepost-model");
             count += 1;
             if example.starts_with("explore") {
                 let mut command = folder.shell(&format!("fencepost-model {example} --address 127.0.0.1:0"));
