@@ -28,7 +28,7 @@ fn the_fixed_variant_needs_each_of_its_rules_for_longer_paths() {
         (
             "replicas=2:down=B:crashes=1:disk_failures=1:reassignments=1:resizes=true:\
              rule.election_completes_reassignment=true:rule.removed_leaves_elr=true:rule.lost_disk_leaves_elr=true:\
-             rule.offline_replica_is_ineligible=true",
+             rule.offline_replica_is_ineligible=true:rule.disk_failure_delays_unfencing=true",
             "offline_replica_is_ineligible",
             "offline-replica-joins",
         ),
