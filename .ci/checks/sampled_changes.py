@@ -59,7 +59,7 @@ def broken(program: str, design: Design) -> str | None:
 
 
 def hunt(program: str, design: Design, *flags: str) -> int:
-    command = [program, "hunt", design.name, *design.flags, "--until=new", "--threads=1", *flags]
+    command = [program, "hunt", design.name, *design.flags, "--threads=1", *flags]
     return subprocess.run(command, capture_output=True, check=False).returncode
 
 
@@ -73,7 +73,7 @@ def main() -> int:
     missed = 0
     for design in sample:
         result = "fails with the least effort"
-        if hunt(args.program, design, "--effort=1") != 1:
+        if hunt(args.program, design, "--until=new", "--effort=1") != 1:
             why = broken(args.program, design)
             if why is None:
                 result = "breaks nothing in the matrix"

@@ -121,9 +121,9 @@ fn a_trace_is_played_once_from_overlapping_arguments_and_from_a_pipe() {
 }
 
 #[test]
-fn a_file_needs_a_result_unless_it_is_a_built_in_trace_wherever_it_lies() {
+fn a_file_needs_a_result_unless_it_has_the_text_or_the_path_of_a_built_in_trace() {
     const SKIPPED: &str = "consumer/fetch/position-inside-a-batch";
-    for path in [SKIPPED, "other"] {
+    for (path, exit) in [(SKIPPED, 0), ("other", 2)] {
         let sandbox = Sandbox::new();
         sandbox.run(
             &format!("mkdir -p mine/consumer/fetch && fencepost-conformance show {PASSING} --format yaml >mine/a.yaml"),
@@ -132,6 +132,7 @@ fn a_file_needs_a_result_unless_it_is_a_built_in_trace_wherever_it_lies() {
         sandbox.write(&format!("mine/{path}.yaml"), CONTROL);
         sandbox.replay("fence", "mine", 0);
         sandbox.write(&format!("mine/{path}.yaml"), &CONTROL.replace("title: ", "title: Mine. "));
-        assert_contains(&sandbox.replay("fence", "mine", 2), &format!("Nothing in mine/{path}.yaml was compared"));
+        let report = sandbox.replay("fence", "mine", exit);
+        assert_eq!(report.contains(&format!("Nothing in mine/{path}.yaml was compared")), exit == 2, "{report}");
     }
 }

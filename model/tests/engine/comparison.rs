@@ -293,6 +293,8 @@ fn a_property_that_breaks_only_after_an_unclean_election_fails_unless_the_user_r
     let hunt = "hunt tiering/4.4+read-ignores-epoch --effort 3 --threads 1 --no-stored-paths";
     expect(&Folder::new(), hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);
     expect(&Folder::new(), &format!("{hunt} --set unclean=false"), 0, &["no added harm found"]);
+    // This one needs old brokers, which are off, and an election too.
+    expect(&Folder::new(), "hunt consumer/4.4+version-ignored --effort 3 --threads 1", 1, &["validation-ends"]);
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Tries the hunt's small sizes with the events that are otherwise off, such as unclean elections.
+//! Tries the hunt's small sizes with the events that are otherwise off, such as unclean elections, and then with one
+//! fault too.
 //!
 //! Those events permit losses, so only one harm counts here: a property that the baseline keeps in all of those bounds.
 
@@ -10,6 +11,7 @@ use fencepost_engine::limits::Limits;
 
 use crate::compare::Sides;
 use crate::hunt::Hunt;
+use crate::hunt::plan::Plan;
 
 /// The limit of the baseline's graph.
 const STATES: u64 = 10_000;
@@ -25,11 +27,14 @@ impl Hunt<'_> {
         let (mut found, mut spent) = (Vec::new(), Duration::ZERO);
         let Some(events) = self.plan.events_left_off() else { return (found, spent) };
         let limits = Limits { states: Some(STATES), ..limits.clone() };
-        for size in &self.plan.sizes {
+        let Plan { sizes, faults, .. } = &self.plan;
+        let single = faults.values().filter_map(|levels| levels.first());
+        let with_fault = single.flat_map(|fault| sizes.iter().map(move |size| size.clone().with(fault)));
+        for bounds in sizes.iter().cloned().chain(with_fault) {
             if spent >= budget {
                 break;
             }
-            let within = self.within(size.clone().with(&events));
+            let within = self.within(bounds.with(&events));
             let Some(sides) = within.and_then(|(question, _)| Sides::new(baseline, self, &question)) else { continue };
             let (outcome, cost) = effort::measured(|| sides.compared(Timing::Any, None, &limits));
             let harms = outcome.into_iter().flat_map(|outcome| outcome.comparison.harms);
