@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use crate::sandbox::{PASSING, Sandbox, TRACE, assert_contains};
+use crate::sandbox::{PASSING, Sandbox, TRACE};
 use crate::test_command::{COORDINATOR, with_mistake};
 
 const KEPT: &str = "promise: stored\nsteps:\n- join: a\n";
