@@ -21,7 +21,7 @@ mod off;
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::resume_unwind;
 use std::sync::Mutex;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use fencepost_engine::comparison::{Difference, Timing};
 use fencepost_engine::limits::{Limits, StopReason};
@@ -140,7 +140,9 @@ impl Hunt<'_> {
         let follow_all = || entries.iter().filter(|entry| run.follow(&entry.case.config, &entry.case.path)).count();
         let (followed, following) = effort::measured(follow_all);
         run.result.covered.counterexamples = followed;
-        let (with_more_events, looking) = self.broken_with_more_events(baseline, budget / OFF_SHARE, limits);
+        // Without an effort, only the deadline limits the comparison.
+        let left = limits.deadline.map_or(budget, |end| budget.min(end.saturating_duration_since(Instant::now())));
+        let (with_more_events, looking) = self.broken_with_more_events(baseline, left / OFF_SHARE, limits);
         let mut spent = Duration::ZERO;
         while spent < budget && !run.is_over() {
             let Some(cost) = run.next_batch(budget.saturating_sub(spent)) else { break };
