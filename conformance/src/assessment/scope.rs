@@ -83,7 +83,7 @@ const SCOPES: [Scope; 3] = [
             log::RESTART_IN_EVERY_RETENTION,
         ],
         not_judged: "files, the dirty ratio, segment retention, followers, how soon a record with a future timestamp \
-                     goes, and a crash in the middle of a cleaning",
+                     goes, the lag under `log_append_time`, and a crash in the middle of a cleaning",
     },
 ];
 
