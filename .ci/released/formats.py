@@ -179,7 +179,8 @@ def export_with_old_citations(old: Path, model: Path, conformance: Path) -> None
     goals += ["replication/fast-fail-over/*", "replication/gaps/*"]
     report = run(old, model, "export", *goals, f"--directory={folder}", "--check", codes=(0, 1))
     differing = re.findall(r"^(?:.*/export/)?([a-z0-9/-]+)(?:\.yaml(?::\d+)?)?: ", report, re.MULTILINE)
-    if not re.search(rf"\b{len(differing) or '(0|[Nn]o)'} problems?\b", report):
+    problems = re.search(r"(\d+) problems?\.$", report, re.MULTILINE)
+    if not problems or int(problems[1]) != len(differing):
         sys.exit(report)
     require_corrected(CITATIONS.name, {(name, "") for name in differing}, "these exported traces changed")
     require_passes(CITATIONS.name, old, conformance, folder)

@@ -56,14 +56,15 @@ fn assert_laws(model: &str, seed: u64) -> usize {
     let itself = compared(&registry, &with, &with, seed);
     assert_eq!(names(&itself, Effect::Unchanged).len(), itself.entries.len() + itself.fixed.len(), "{with:?}");
     let (applied, undone) = (compared(&registry, &with, &without, seed), compared(&registry, &without, &with, seed));
-    let (added, fixed) = (names(&undone, Effect::Added), names(&applied, Effect::Fixed));
+    let added = names(&undone, Effect::Added);
+    let fixed = names(&applied, Effect::Fixed);
     assert!(fixed.is_subset(&added), "{with:?}: {fixed:?} {added:?}");
     // A fix can also prevent a harm after some events, although its cause remains after others.
     for entry in undone.entries.iter().filter(|entry| entry.is_added() && !fixed.contains(&entry.name())) {
         let presence = entry.compared.as_ref().map(|one| &one.presence);
         assert!(matches!(presence, Some(Presence::Avoided { .. })), "{with:?}: {}", entry.name());
     }
-    names(&applied, Effect::Fixed).len()
+    fixed.len()
 }
 
 #[test]

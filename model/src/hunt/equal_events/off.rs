@@ -24,7 +24,8 @@ impl Hunt<'_> {
         budget: Duration,
         limits: &Limits,
     ) -> (Vec<(Sides, Harmful)>, Duration) {
-        let (mut found, mut spent) = (Vec::new(), Duration::ZERO);
+        let mut found = Vec::new();
+        let mut spent = Duration::ZERO;
         let Some(events) = self.plan.events_left_off() else { return (found, spent) };
         let limits = Limits { states: Some(STATES), ..limits.clone() };
         let Plan { sizes, faults, .. } = &self.plan;

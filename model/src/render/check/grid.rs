@@ -43,12 +43,14 @@ pub(super) fn violated(runs: &[&Run]) -> IndexSet<&'static str> {
 
 /// Each row starts with its label. Columns that do not fit the screen continue in another block.
 pub(super) fn table(rows: &[Vec<String>]) -> String {
+    const INDENT: usize = 2;
+    /// The spaces after each cell but the last.
+    const GAP: usize = 3;
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let width = |column: usize| 3 + rows.iter().filter_map(|row| row.get(column)).map(String::len).max().unwrap_or(0);
+    let width = |column: usize| GAP + rows.iter().filter_map(|row| row.get(column)).map(String::len).max().unwrap_or(0);
     let (mut blocks, mut start) = (Vec::new(), 1);
     while start < columns {
-        // A line has an indent of two, and no gap of three after its last cell.
-        let fits = |end: &usize| 2 + width(0) + (start..*end).map(width).sum::<usize>() - 3 <= COLUMNS;
+        let fits = |end: &usize| INDENT + width(0) + (start..*end).map(width).sum::<usize>() - GAP <= COLUMNS;
         let end = (start + 2..=columns).take_while(fits).last().unwrap_or(start + 1);
         let cells = |row: &Vec<String>| [&row[..1], &row[start.min(row.len())..end.min(row.len())]].concat();
         let rows = rows.iter().map(cells).filter(|row| row.iter().any(|cell| !cell.is_empty()));
