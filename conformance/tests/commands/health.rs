@@ -12,6 +12,8 @@ fn assert_no_failing_driver_passes(code: &str, seeds: std::ops::Range<u32>) {
     sandbox.write("failing.py", FAILING_DRIVER);
     sandbox.run(&format!("{TEST} --count 5 --target 'python3 driver.py' --transcript lines"), 0);
     let steps = sandbox.read("lines").matches("\"cmd\":\"step\"").count();
+    // Without this control, a broken wrapper would fail every run too.
+    sandbox.run(&format!("{TEST} --count 5 --target 'python3 failing.py stops {} python3 driver.py'", steps + 1), 0);
     let random_steps = seeds.map(|seed| 1 + crc32c::crc32c(&seed.to_be_bytes()) as usize % steps);
     for step in random_steps.chain([steps]) {
         for mode in ["skips", "throws", "stops"] {

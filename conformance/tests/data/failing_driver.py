@@ -18,7 +18,8 @@ def main() -> None:
         assert driver.stdin and driver.stdout
         for line in sys.stdin:
             request = json.loads(line)
-            steps.write(b"." * (request["cmd"] == "step"))
+            if request["cmd"] == "step":
+                steps.write(b".")
             has_failed = os.fstat(steps.fileno()).st_size >= int(first_step)
             if request["cmd"] == "bye" or (has_failed and mode == "stops"):
                 return

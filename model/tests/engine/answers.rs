@@ -223,6 +223,10 @@ fn markup_in_a_files_name_stays_text() {
     assert!(read(&folder, "m").contains(r"| ./a\|&lt;b\>\_c\_.yaml | PASS |"), "{}", read(&folder, "m"));
 }
 
+/// The rejected designs that add no violation to the design that was taken. Every other one must fail.
+const NO_WORSE_THAN_TAKEN: [&str; 4] =
+    ["unknown-epoch-to-high-watermark", "batch-base-after-cut", "leader-detects-not-after-seek", "client-listener"];
+
 fn assert_rejected_designs_open(kip: &str, least: usize) {
     let folder = Folder::new();
     let text = expect(&folder, &format!("check {kip} --alternatives 2>/dev/null"), 0, &[]);
@@ -230,8 +234,11 @@ fn assert_rejected_designs_open(kip: &str, least: usize) {
     // Each design has a line with its result, and then its reasons on lines that are indented further.
     let designs = designs.split("To see one").next().expect("a list").replace("\n      ", " ");
     let rows: Vec<_> = designs.lines().filter(|line| line.contains(": FAIL, ")).collect();
-    let harmless = designs.matches("PASS, no added violation").count();
-    assert!(!rows.is_empty() && rows.len() + harmless >= least, "{text}");
+    let passing: Vec<_> = designs.lines().filter(|line| line.contains("PASS, no added violation")).collect();
+    for row in &passing {
+        assert!(NO_WORSE_THAN_TAKEN.iter().any(|name| row.split_whitespace().next() == Some(name)), "{row}");
+    }
+    assert!(rows.len() + passing.len() >= least, "{text}");
     for row in rows {
         let (result, flaw) = row.split_once("Our analysis: ").expect("a flaw");
         // The lists of the comparison end before the source's own reason.

@@ -21,7 +21,7 @@ fn a_rule_removes_only_its_own_finding() {
 /// Each of these needs three kinds of events, and remains when all other findings are fixed.
 #[test]
 #[ignore = "runs in the regression run"]
-fn the_fixed_variant_needs_each_of_its_rules_for_longer_paths() {
+fn a_finding_with_a_longer_path_needs_its_own_rule() {
     let folder = Folder::new();
     for (bounds, rule, finding) in [
         ("replicas=2:down=B:fences=1:deletions=1:stops=1", "deletion_waits_for_proposed", "deleted-records-proposed"),
