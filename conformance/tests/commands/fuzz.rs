@@ -28,7 +28,7 @@ fn an_edited_trace_is_kept() {
     let sandbox = Sandbox::new();
     let fuzz = "fencepost-conformance fuzz --mutant abort-commits --out new";
     sandbox.run(&format!("{fuzz}; for file in new/*; do echo '# mine' >> $file; done; {fuzz}"), 1);
-    assert_eq!(sandbox.run("ls new | wc -l; cat new/* | grep -c mine", 0), "2\n1\n");
+    assert_eq!(sandbox.run("ls new | grep -c .; cat new/* | grep -c mine", 0), "2\n1\n");
 }
 
 #[test]

@@ -116,7 +116,7 @@ pub(super) struct Arguments {
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
     threads: Option<u16>,
-    /// Stop when the process uses more memory than this (Linux only)
+    /// Stop when the process uses more memory than this
     #[arg(long, value_name = "MB", default_value_t = LimitArgs::DEFAULT.memory_limit, help_heading = "Limits")]
     memory_limit: u64,
 }

@@ -22,7 +22,7 @@ pub(crate) struct LimitArgs {
     /// Stop a search that exceeds this many unique states
     #[arg(long, value_name = "STATES")]
     pub state_limit: Option<u64>,
-    /// Stop when the process uses more memory than this (Linux only)
+    /// Stop when the process uses more memory than this
     #[arg(long, value_name = "MB", default_value_t = MEMORY_MB)]
     pub memory_limit: u64,
     /// When the command line was read. The time limit covers everything from then on.

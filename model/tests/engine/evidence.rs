@@ -85,7 +85,6 @@ fn a_hunt_without_a_violation_must_exhaust_a_search_with_work() {
 }
 
 #[test]
-#[cfg(target_os = "linux")]
 fn a_hunt_above_its_memory_limit_is_cut_short() {
     let folder = Folder::new();
     let text = expect(&folder, &format!("hunt gaps/fixed --memory-limit 1 {REPORTS}"), 4, &["--memory-limit"]);

@@ -195,7 +195,6 @@ fn with_a_time_limit_a_starter_question_ends_before_a_large_one_gets_the_rest() 
 
 #[test]
 #[ignore = "runs in the regression run"]
-#[cfg(target_os = "linux")]
 fn the_memory_limit_of_one_search_stops_no_other() {
     let folder = Folder::new();
     let (huge, medium) = ("replication/kip-279/zombie-follower:epochs=3:chosen=2", "replication/4.4/starter-2");
