@@ -87,7 +87,7 @@ def replay(name: str) -> Result:
         subprocess.run([HERE.parent / "drivers/fencepost-conformance", "replay", *options], check=False)
         report = json.loads(file.read_text())
     # A broker may lose traces to a time-out. The results then have its exit code, 4.
-    if any(not problem.startswith("Traces lost: ") for problem in report["problems"]):
+    if any(not problem.startswith("Traces that timed out: ") for problem in report["problems"]):
         sys.exit(f"{name} got no complete run: {report['problems']}")
     verdicts = {trace["id"]: trace["verdict"] for trace in report["traces"]}
     counts = {area: {"passed": 0, "failed": 0, "broken": 0, "inconclusive": 0} for area in AREAS}

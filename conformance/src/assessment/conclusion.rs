@@ -39,10 +39,10 @@ impl Assessment {
         for (reason, ids) in self.inconclusive(|result| self.word(result) == Word::Error) {
             let (count, reason) = (ids.len(), reason.trim_start_matches(LOST));
             let advice = match self.new_failures().next() {
-                None => "Fix that, raise the limit, or accept them with --expect and --update-expect.",
-                Some(_) => "Fix that, or raise the limit.",
+                None => "Fix that, raise the timeout, or accept them with --expect and --update-expect.",
+                Some(_) => "Fix that, or raise the timeout.",
             };
-            ledger.add(Cause::Lost, format!("Traces lost: {count}, because {reason}. {advice}"));
+            ledger.add(Cause::Lost, format!("Traces that timed out: {count}, because {reason}. {advice}"));
         }
         self.checked.iter().flat_map(|checked| &checked.stale).for_each(|stale| ledger.add(Cause::Stale, stale));
         for result in self.reported() {

@@ -30,7 +30,7 @@ use crate::runs::test::{Request, run};
 ///
 /// Exit codes (the first that applies):
 ///   2  usage, file or driver error, or a protocol, a promise or a file was not tested
-///   4  the run was cut short, or lost a trace to a time-out
+///   4  the run was cut short, or a trace timed out
 ///   3  the expectation list is stale
 ///   1  a promise is broken, or a trace or a check failed
 ///   0  all results are as expected

@@ -235,7 +235,7 @@ fn a_trace_that_is_lost_to_a_time_out_fails_the_run_unless_the_list_accepts_it()
     test.broker.state().always_compacts = false;
     let traces = format!("'compaction/black-box/log-*' {VALIDATION} {MOVE_LEADER} --clean-timeout 0.1");
     let report = test.replay(&format!("{traces} --junit r.xml --json r.json"), 4);
-    assert_contains(&report, "Traces lost: 2, because the broker did not compact a topic");
+    assert_contains(&report, "Traces that timed out: 2, because the broker did not compact a topic");
     assert_contains(&test.sandbox.read("r.xml"), "<error message=\"lost: ");
     assert_contains(&test.sandbox.read("r.json"), "\"kind\": \"lost\"");
 
@@ -254,7 +254,7 @@ fn a_trace_that_is_lost_to_a_time_out_fails_the_run_unless_the_list_accepts_it()
 #[test]
 fn a_set_up_request_that_never_succeeds_loses_its_trace() {
     let test = Test::injecting(ApiKey::CreateTopics, Injected::Error(ResponseError::RequestTimedOut), usize::MAX);
-    assert_contains(&test.replay(&format!("{COMPACTION} --start-timeout 0.5"), 2), "Traces lost: 1");
+    assert_contains(&test.replay(&format!("{COMPACTION} --start-timeout 0.5"), 2), "Traces that timed out: 1");
 }
 
 #[test]

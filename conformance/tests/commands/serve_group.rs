@@ -226,7 +226,7 @@ fn a_wait_for_a_request_that_the_client_sends_elsewhere_is_lost() {
     sandbox.write("mine/a.YAML", &format!("{{id: mine/a, title: A, steps: {steps}}}"));
     let report =
         sandbox.run(&format!("fencepost-conformance serve --group mine --step-timeout 3 -- {MEMBER} eager"), 2);
-    assert_contains(&report, "Traces lost: 1, because the client's next");
+    assert_contains(&report, "Traces that timed out: 1, because the client's next");
 }
 
 #[test]

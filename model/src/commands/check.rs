@@ -108,7 +108,7 @@ pub(super) struct Arguments {
     /// Split each search across N workers in this process
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
     workers: Option<u16>,
-    /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/internals/searches.md
+    /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/reference/several-machines.md
     #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
     hosts: Option<PathBuf>,
     /// Index of this process in the hosts file, starting at 0

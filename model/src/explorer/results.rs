@@ -60,7 +60,7 @@ pub(crate) struct Subject {
 /// A violation or a cost.
 #[derive(Clone, Default, Serialize)]
 pub(super) struct Entry {
-    /// FAIL if it fails the run. Otherwise KNOWN, or PASS if it is fixed, or SKIP or ERROR if it is undecided.
+    /// FAIL if it fails the run, KNOWN if a file accepts it, PASS if it is fixed, SKIP or ERROR if it is undecided, or NOTE.
     pub(super) word: &'static str,
     pub(super) title: String,
     /// What happens, and what the other design does.
@@ -377,8 +377,9 @@ impl Entry {
     fn of_hunt(one: &HuntVerdict, is_of_baseline: bool) -> Self {
         let word = match one.change {
             _ if is_of_baseline => baselines_word(one.change),
-            Some(Effect::Undecided) if one.as_expected && !one.expected_by_file => "ERROR",
-            _ => entry_word(one.as_expected),
+            _ if one.expected_by_file || !one.as_expected => entry_word(one.as_expected),
+            Some(Effect::Undecided) => "ERROR",
+            _ => "NOTE",
         };
         let lead = lead(one.change);
         // The reports of 0.2.0 have no `title`.

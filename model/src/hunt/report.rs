@@ -227,10 +227,12 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     for entry in shown {
         let word = if outcome.fails(entry) {
             "FAIL  "
-        } else if entry.is_undecided() && !entry.is_expected {
+        } else if entry.is_expected {
+            "KNOWN "
+        } else if entry.is_undecided() {
             "ERROR "
         } else {
-            "KNOWN "
+            "NOTE  "
         };
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
     }
