@@ -98,7 +98,7 @@ fn a_trace_of_another_protocol_gets_the_routes_to_a_client() {
 
 #[test]
 fn a_tombstone_must_be_printed_as_null() {
-    let report = serve(&format!("--tombstones consumer/tombstones/before-a-cleaning -- {CONSUMER}"), 1);
+    let report = serve(&format!("consumer/tombstones/before-a-cleaning -- {CONSUMER}"), 1);
     assert_contains(&report, "printed an empty value for offset 3, but that is a tombstone");
 }
 

@@ -128,7 +128,7 @@ pub(super) struct Arguments {
     #[arg(long, help_heading = "Advanced", hide_short_help = true)]
     exact: bool,
     /// Write the report as JSON to this file
-    #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
+    #[arg(long = "json", alias = "report", value_name = "FILE", help_heading = "Reports")]
     report: Option<PathBuf>,
     /// Record the results in the matrix as the expected verdicts
     #[arg(long, help_heading = "Advanced", hide_short_help = true)]

@@ -15,7 +15,7 @@ use crate::explorer::annotations::annotations;
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
 use crate::explorer::own::OwnPages;
-use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
+use crate::explorer::pages::{GENERATOR, Mode, Pages};
 use crate::explorer::report::is_report;
 use crate::request::limits::{CUT_SHORT, LimitArgs};
 use crate::request::overrides::Overrides;
@@ -88,7 +88,6 @@ impl Arguments {
         files.extend(own.plain.iter().filter_map(|run| Some((format!("{}.html", run.slug), pages.plain(run)?))));
         files.extend(own.reviews.iter().map(|page| (format!("{}.html", page.slug), pages.review(page))));
         let count = counted(files.len(), "page", "pages");
-        files.extend(ASSETS.map(|(name, text)| (name.to_owned(), text.to_owned())));
         if self.annotations {
             files.push(("annotations.txt".to_owned(), annotations(&own.subjects)));
         }

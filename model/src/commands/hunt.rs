@@ -96,7 +96,7 @@ pub(super) struct Arguments {
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     export: Option<PathBuf>,
     /// Write the report as JSON to this file
-    #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
+    #[arg(long = "json", alias = "report", value_name = "FILE", help_heading = "Reports")]
     report: Option<PathBuf>,
     /// Write a report for test dashboards to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
