@@ -123,6 +123,18 @@
     <directory>${project.basedir}/${build.folder}</directory>
     <finalName>fencepost-kafka-driver</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules><requireMavenVersion><version>[3.10,)</version></requireMavenVersion></rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!--
         Selects sources by Kafka's minor version, which a profile cannot match. Each value lists the version, the choice for
         the older releases, and the choice for the newer ones.

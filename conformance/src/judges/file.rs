@@ -102,5 +102,5 @@ pub(super) fn write(promise: Option<&str>, bug: Option<&str>, history: &[impl Se
 /// A value in YAML's flow style. A map has no braces around it.
 pub(super) fn entries(value: &impl Serialize) -> String {
     let line = yaml::to_line(&serde_json::to_value(value).expect("all keys are strings"));
-    line.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(&line).to_owned()
+    line.strip_circumfix('{', '}').unwrap_or(&line).to_owned()
 }

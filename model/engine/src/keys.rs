@@ -172,7 +172,7 @@ pub fn is_on(value: &Value) -> bool {
 }
 
 fn items(text: &str) -> impl Iterator<Item = &str> {
-    let list = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(text);
+    let list = text.strip_circumfix('[', ']').unwrap_or(text);
     list.split(',').map(str::trim).filter(move |_| !matches!(list, "" | "none"))
 }
 

@@ -121,7 +121,7 @@ impl<P: Catalogue, E: Exported<P>> Exporter for Bound<'_, P, E> {
 
 /// An id starts with the trace's protocol. An id that derives from a configuration's name gets that prefix if it lacks it.
 fn header(protocol: Protocol, id: &str, title: String, origin: Origin, rests_on: &[String]) -> Result<Header, String> {
-    let id = format!("{protocol}/{}", id.strip_prefix(&format!("{protocol}/")).unwrap_or(id)).parse()?;
+    let id = format!("{protocol}/{}", id.trim_prefix(&format!("{protocol}/"))).parse()?;
     let (variant, holds_for, rests_on) = (String::new(), Vec::new(), rests_on.to_vec());
     Ok(Header { id, title, protocol, variant, mutant: None, holds_for, origin, twin: None, rests_on, decisive: None })
 }

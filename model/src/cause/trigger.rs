@@ -25,7 +25,7 @@ impl<'a, S: AsRef<str>> Trigger<'a, S> {
     #[cfg(test)]
     pub(super) fn names(&self) -> impl Iterator<Item = &'a str> + use<'a, S> {
         let names = self.0.iter().flat_map(|pattern| pattern.as_ref().split([',', '<', '+', '|'])).map(str::trim);
-        names.map(|name| name.strip_prefix('!').unwrap_or(name))
+        names.map(|name| name.trim_prefix('!'))
     }
 
     fn matches(&self, has_sequence: impl Fn(&'a str) -> bool) -> bool {

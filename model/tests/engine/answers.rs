@@ -130,7 +130,7 @@ fn assert_cells_open(kip: &str, flags: &str) {
         let mut cells = row.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
         let property = cells.next().expect("a row starts with its property");
         for (cell, column) in cells.zip(["", "--column with", "--column latest"]) {
-            let Some(steps) = cell.strip_prefix("FAIL, ").and_then(|rest| rest.strip_suffix(" steps")) else {
+            let Some(steps) = cell.strip_circumfix("FAIL, ", " steps") else {
                 continue;
             };
             let show = format!("show {kip} --violates {property} {column} {flags}");

@@ -127,7 +127,7 @@ fn a_cell_has_a_length_only_if_it_is_the_shortest() {
     let found = cells(&text).concat();
     assert_eq!(found.len(), shortest.len(), "{text}");
     for (cell, length) in found.iter().zip(shortest) {
-        let steps = cell.strip_prefix("FAIL, ").and_then(|rest| rest.strip_suffix(" steps"));
+        let steps = cell.strip_circumfix("FAIL, ", " steps");
         assert!(steps.is_none_or(|own| own == length), "{text}");
     }
     let walked = expect(&Folder::new(), "check KIP-1251 --walks 200", 0, &[]);

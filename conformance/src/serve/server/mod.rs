@@ -249,7 +249,7 @@ fn accept(listener: &TcpListener, broker: usize, shared: &Arc<Shared>) {
     }
 }
 
-fn converse(mut stream: &TcpStream, broker: usize, shared: &Shared) -> Result<std::convert::Infallible, CodecError> {
+fn converse(mut stream: &TcpStream, broker: usize, shared: &Shared) -> Result<!, CodecError> {
     stream.set_nodelay(true)?;
     loop {
         let request = codec::read_frame(&mut stream, FRAME_LIMIT)?;

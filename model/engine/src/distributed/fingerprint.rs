@@ -4,7 +4,6 @@
 //! states therefore have equal bytes, and the fingerprint is their XXH3 hash. 64 bits are enough for a few hundred
 //! million states, and `--exact` uses 128.
 
-use std::convert::Infallible;
 use std::fmt;
 use std::hash::Hash;
 
@@ -139,7 +138,7 @@ struct Into<'a> {
 impl Flavor for Into<'_> {
     type Output = usize;
     type PushError = BufferFull;
-    type FinalizeError = Infallible;
+    type FinalizeError = !;
 
     #[inline]
     fn try_extend(&mut self, data: &[u8]) -> Result<(), BufferFull> {
@@ -159,7 +158,7 @@ impl Flavor for Into<'_> {
         Ok(())
     }
 
-    fn finalize(self) -> Result<usize, Infallible> {
+    fn finalize(self) -> Result<usize, !> {
         Ok(self.at)
     }
 }

@@ -113,14 +113,6 @@ impl<'a> Scout<'a> {
 
     /// Runs a search that uses one thread, and takes walks on the `spare` ones until it ends.
     pub(super) fn beside<T>(&self, spare: &AtomicUsize, search: impl FnOnce() -> T) -> T {
-        /// Ends the walks also if the search panics.
-        struct End<'e>(&'e AtomicBool, std::thread::Thread);
-        impl Drop for End<'_> {
-            fn drop(&mut self) {
-                self.0.store(true, Ordering::Relaxed);
-                self.1.unpark();
-            }
-        }
         let ended = AtomicBool::new(false);
         std::thread::scope(|scope| {
             let walks = scope.spawn(|| {
@@ -128,7 +120,11 @@ impl<'a> Scout<'a> {
                     self.use_idle_threads(spare);
                 }
             });
-            let _end = End(&ended, walks.thread().clone());
+            // The walks must also end if the search panics.
+            let _end = std::mem::DropGuard::new(walks.thread(), |walks| {
+                ended.store(true, Ordering::Relaxed);
+                walks.unpark();
+            });
             search()
         })
     }
