@@ -1,4 +1,4 @@
-//! The one pool of threads. Traces, histories and the plays of `serve` all run on it.
+//! The one pool of threads. It parses the traces, and runs them, the histories and the plays of `serve`.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -43,6 +43,17 @@ pub(crate) fn in_order<T, R: Send>(
         let result = work(item);
         lock(&queue).add(index, result)
     });
+}
+
+/// Returns the result of `work` for each item, in their order. It suits work that needs only a processor.
+pub(crate) fn map_on_all_cores<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let mut results = Vec::with_capacity(items.len());
+    in_order(cores.min(items.len()), items.iter(), work, |result| {
+        results.push(result);
+        ControlFlow::Continue(())
+    });
+    results
 }
 
 /// The results that wait for that of an earlier item.

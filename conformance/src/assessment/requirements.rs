@@ -93,7 +93,7 @@ impl Requirements {
 /// An unchanged copy can lie anywhere, and have other line ends. One under its id, where `export` and a clone have it,
 /// can also have the text of an earlier release.
 fn is_built_in(fixture: &Fixture) -> bool {
-    let Some(ours) = corpus::files().iter().find(|file| file.id == fixture.id().as_str()) else { return false };
+    let Some(ours) = corpus::file(fixture.id().as_str()) else { return false };
     let path = Path::new(&fixture.source);
     if !path.is_file() {
         return fixture.source == ours.path;

@@ -151,7 +151,7 @@ impl Accepted {
 }
 
 fn is_built_in_record_of_a_bug(trace: &Document) -> bool {
-    records_a_bug(trace) && corpus::ids().any(|id| id == trace.header().id.as_str()) && !is_edited(trace)
+    records_a_bug(trace) && corpus::file(trace.header().id.as_str()).is_some() && !is_edited(trace)
 }
 
 fn is_beyond_fixed_variant(fix: &Bug) -> bool {

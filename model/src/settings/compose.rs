@@ -48,7 +48,7 @@ pub(super) fn release_of_image(image: &str) -> Option<String> {
     let (repository, tag) = parts(image);
     // Strimzi's own version comes first, and so can Scala's.
     let tag = tag.split_once("-kafka-").map_or(tag, |(_, rest)| rest);
-    let tag = ["2.11-", "2.12-", "2.13-"].iter().find_map(|scala| tag.trim_prefix(scala));
+    let tag = ["2.11-", "2.12-", "2.13-"].iter().find_map(|scala| tag.strip_prefix(scala)).unwrap_or(tag);
     let version = tag.split(|letter: char| !letter.is_ascii_digit() && letter != '.').next()?.trim_end_matches('.');
     // Debezium's image has Debezium's version.
     if !is_kafka(repository) || !version.contains('.') || repository.contains("debezium") {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::{Document, TraceId};
+use fencepost_fixtures::{Document, Protocol, TraceId};
 
 use super::Request;
 use super::input::Input;
@@ -36,7 +36,9 @@ impl Demands {
             let implied = || Accepted::implied_by(argument, &own, choice, abilities.plays_designs);
             let mut accepted = request.accepted().unwrap_or_else(implied);
             if accepted.is_experiment() {
-                own.retain(|trace| request.applies_to(trace.header().protocol, abilities));
+                let protocols =
+                    Vec::from_iter(Protocol::ALL.into_iter().filter(|it| request.applies_to(*it, abilities)));
+                own.retain(|trace| protocols.contains(&trace.header().protocol));
             }
             if let Some(why) = accepted.why_untested(&own, choice) {
                 input.errors.push(format!("{argument} was not tested: {why}"));

@@ -6,7 +6,7 @@ use fencepost_bugs::Bug;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::replication::Setup;
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::{Document, Protocol, corpus};
+use fencepost_fixtures::{Document, Protocol};
 
 use super::Request;
 use crate::assessment::promises::{BugTest, Judged, PromiseResult};
@@ -20,6 +20,7 @@ use crate::replay::compatibility::Release;
 use crate::replay::design::{Choice, TargetDesign};
 use crate::replay::document::replay_document;
 use crate::replay::result::TraceResult;
+use crate::replay::selection::built_in;
 use crate::subjects::{Instance, Subject};
 use crate::targets::{Abilities, Fault, Feature, Hello, Kind, Settings};
 
@@ -134,8 +135,8 @@ impl<'a> Plan<'a> {
     pub(super) fn traces(&self) -> Vec<Document> {
         let is_selected = |id: &str| self.protocols.iter().any(|protocol| id.starts_with(protocol.name()));
         let has_all = self.release().is_some() || self.hello.kinds.contains(&Kind::Function);
-        let read = corpus::read_where(|id| is_selected(id) && (has_all || self.judges_outcome(id)));
-        read.map(|fixture| fixture.expect("the built-in traces are valid").document)
+        built_in(|id| is_selected(id) && (has_all || self.judges_outcome(id)))
+            .map(|fixture| fixture.document)
             .filter(|it| self.suits(it))
             .collect()
     }
