@@ -223,7 +223,7 @@ models:
     needs: [programs]
     run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --seed "$SEED" --count 5 "$@" {}
   mutant-causes:
-    guards: No finding or known limit explains a violation that a mutant adds to Kafka 4.4.
+    guards: A violation that a mutant adds to Kafka 4.4 fails the hunt, and has a known cause only if Kafka 4.4 has that bug too.
     inputs: [model/src/cause, BUGS, ITS_MODEL]
     each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic]
     needs: [programs]

@@ -4,7 +4,8 @@ causes   Every command and format names the same cause for the same path.
 printed  A file and its printed form give the same `check` and the same `hunt`.
 saved    A file from `hunt --save` fails with its bug, and passes with the fix that its first line names. A file for
          which that does not hold says so.
-mutants  No finding or known limit explains a violation that a mutant adds to the design. It runs only if it is named.
+mutants  A violation that a mutant adds fails the hunt. A finding or a known limit explains it only if the design
+         has that bug without the mutant too. This law runs only if it is named.
 
 A design is a model and a variant, such as consumer/2.2. A model alone stands for its latest release.
 """
@@ -193,7 +194,8 @@ class Laws:
             hunt = self.hunted(f"{self.design}+{mutant}", f"--seed={self.dice.randrange(10**6)}")
             added = [one for one in hunt["verdicts"] if one["regression"]]
             named = [one for one in added if one["finding"] or one["known_limit"]]
-            yield "\n".join(f"{one['configuration']}, {one['name']}, {one['path']}: {one['cause']}" for one in named)
+            wrong = [one for one in named if one["as_expected"] or not one["reached_earlier"]]
+            yield "\n".join(f"{one['configuration']}, {one['name']}, {one['path']}: {one['cause']}" for one in wrong)
 
 
 def main() -> int:

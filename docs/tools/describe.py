@@ -51,6 +51,13 @@ def argument_of(name: str, case: Schema, definitions: Schema) -> Schema:
     return dict(definitions.get(value.get("$ref", "").removeprefix("#/$defs/"), value))
 
 
+def setup_operation(name: str, setup: Schema, definitions: Schema) -> list[Schema]:
+    """Return the case of an operation that only a setup has, such as `replicate`, if this is its name."""
+    if name in ("at", "do") or name not in setup.get("properties", {}):
+        return []
+    return [setup | {"description": argument_of(name, setup, definitions)["description"]}]
+
+
 def summary(argument: Schema) -> str:
     """Return a value's fields, with the optional ones last and in brackets, or else its own cases."""
     required = argument.get("required", [])
@@ -83,6 +90,7 @@ def main() -> int:
             print_list(title, names, definitions)
         return 0
     matches = [names[options.name] for names in cases.values() if options.name in names]
+    matches += setup_operation(options.name, definitions.get(f"{options.subject.title()}Setup", {}), definitions)
     if not matches:
         parser.error(f"{options.subject} has no `{options.name}`; leave the name out to list them")
     for case in matches:

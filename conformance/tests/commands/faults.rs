@@ -77,6 +77,12 @@ fn acting_on_a_stale_message_breaks_kip_320() {
 }
 
 #[test]
+fn a_breach_shows_the_content_of_each_late_message() {
+    let report = changed(REPLICAS, &[IGNORES_EPOCHS]).run(&format!("{TEST} {DRIVER} KIP-320"), 1);
+    assert_contains(&report, ", late: {\"");
+}
+
+#[test]
 fn a_commit_without_an_epoch_must_not_overwrite_an_owners_offset() {
     let start = "    def commit(self, request: Json) -> Json:\n";
     let stores = "self.offsets |= request['offsets']; return {'committed': list(request['offsets'])}\n";

@@ -1,13 +1,13 @@
 //! A hunt in the JSON report. The comments of the fields are the descriptions in the report's schema.
 
 use fencepost_engine::assertion::FailedAssertion;
-use fencepost_engine::comparison::Difference;
 use fencepost_engine::fair::Stall;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::coverage::Coverage;
 use super::equal_events::Cost;
+use super::equal_events::FoundDifference;
 use super::patch::{Runs, Unshared};
 use super::report::{
     command, comparison, cost_command, cost_description, cost_title, description, headline, raised_budgets, stall,
@@ -274,6 +274,8 @@ impl ReportedCost {
 pub(crate) struct ReportedDifference {
     /// The difference in a sentence.
     pub(crate) summary: String,
+    /// The name of the changed design within the bounds that show it. The events begin in its initial state.
+    pub(crate) configuration: String,
     /// The events and the outputs that both sides have before it.
     pub(crate) events: Vec<String>,
     /// What the changed design then shows, if anything.
@@ -283,9 +285,11 @@ pub(crate) struct ReportedDifference {
 }
 
 impl ReportedDifference {
-    fn of(difference: &Difference, baseline: &str) -> Self {
+    fn of(found: &FoundDifference, baseline: &str) -> Self {
+        let difference = &found.difference;
         Self {
-            summary: differences::title(difference, baseline),
+            summary: differences::title(found, baseline),
+            configuration: found.configuration.clone(),
             events: difference.history.clone(),
             with_change: difference.with.as_ref().map(|output| output.text.clone()),
             in_baseline: difference.without.as_ref().map(|output| output.text.clone()),

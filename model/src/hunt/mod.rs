@@ -60,7 +60,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
 use fencepost_engine::assertion::FailedAssertion;
-use fencepost_engine::comparison::Difference;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
@@ -170,7 +169,7 @@ pub(crate) struct HuntResult {
     /// The harms of the change that no property describes, the worst first.
     pub(crate) costs: Vec<Cost>,
     /// What clients see differently. It never fails the hunt.
-    differences: Vec<Difference>,
+    differences: Vec<equal_events::FoundDifference>,
     /// Set for the review of a patch.
     unshared: Option<Unshared>,
     pub(crate) coverage: Coverage,

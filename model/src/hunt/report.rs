@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::fmt::Write;
 use std::time::Duration;
 
-use fencepost_engine::comparison::Avoided;
+use fencepost_engine::comparison::{Avoided, Timing};
 use fencepost_engine::fair::Stall;
 use fencepost_engine::program;
 use fencepost_fixtures::program::escape_markdown;
@@ -356,8 +356,11 @@ pub(super) fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
             let what = if entry.loses() { "nothing is lost" } else { "the property holds" };
             Some(match harmful.avoided {
                 Avoided::InTheBounds => format!("{there}, the property holds in every state of these bounds."),
-                Avoided::AfterTheEvents(timing) => {
-                    format!("{there}, {what} after the same events {timing}, in every order of the other steps.")
+                Avoided::AfterTheEvents(Timing::Any) => {
+                    format!("{there}, {what} after the same events, whenever they occur.")
+                }
+                Avoided::AfterTheEvents(Timing::AtRest) => {
+                    format!("{there}, {what} after the same events, if each occurs while the system is at rest.")
                 }
             })
         }

@@ -7,9 +7,13 @@ use super::history::{InFlight, Replica};
 use super::play::{Play, Stop};
 use super::{CONVERGE, STALE};
 use crate::assessment::situations::{DELAYED, REPEATED, STALE_AT_FOLLOWER, STALE_AT_LEADER};
+use crate::targets::driver::cut;
 
 /// The most messages that follow from one `send` before the rest is lost. A design may respond to every response.
 const CHAIN_LIMIT: usize = 6;
+
+/// The most characters of a message that a report shows.
+const CONTENT_SHOWN: usize = 200;
 
 #[derive(Clone)]
 struct Message {
@@ -97,7 +101,7 @@ impl Play<'_> {
                 self.played.count(REPEATED);
                 self.network.in_flight.push(message.clone());
             }
-            match self.receive(message, "")? {
+            match self.receive(message, false)? {
                 Some(response) => message = response,
                 None => break,
             }
@@ -106,7 +110,7 @@ impl Play<'_> {
     }
 
     /// Returns the receiver's response, if that can reach anyone.
-    fn receive(&mut self, message: Message, when: &str) -> Result<Option<Message>, Stop> {
+    fn receive(&mut self, message: Message, is_late: bool) -> Result<Option<Message>, Stop> {
         let Message { from, to, epoch, .. } = message;
         let own_epoch = self.controller.epoch_of(to);
         let has_crossed_epochs = message.has_crossed_epochs || epoch != own_epoch;
@@ -118,6 +122,12 @@ impl Play<'_> {
             self.played.count(STALE);
             self.played.count(if self.controller.leads(to) { STALE_AT_LEADER } else { STALE_AT_FOLLOWER });
         }
+        // A late message is the likely cause of a breach, and only its content tells the driver's author which it was.
+        let when = if is_late {
+            format!(", late: {}", cut(&message.content.to_string(), CONTENT_SHOWN))
+        } else {
+            String::new()
+        };
         self.events.push(format!("{to}: receives {}{when}", message.describe()));
         let is_awaited = message.process == self.network.restarts[from as usize];
         let response =
@@ -138,7 +148,7 @@ impl Play<'_> {
         self.played.count(if keeps_copy { REPEATED } else { DELAYED });
         let message =
             if keeps_copy { self.network.in_flight[index].clone() } else { self.network.in_flight.remove(index) };
-        let response = self.receive(message, ", late")?;
+        let response = self.receive(message, true)?;
         self.network.in_flight.extend(response);
         Ok(())
     }
@@ -154,7 +164,7 @@ impl Play<'_> {
         for _ in 0..self.network.in_flight.len() {
             self.played.count(DELAYED);
             let message = self.network.in_flight.remove(0);
-            if let Some(response) = self.receive(message, ", late")? {
+            if let Some(response) = self.receive(message, true)? {
                 self.carry(response, None, false)?;
             }
         }

@@ -34,7 +34,7 @@ pub(super) fn of_step(
         return None;
     }
     let text = format!("{name} serves consumers up to offset {}", new.high);
-    Some(Output::new("the log", "readable up to an offset", text).about(format!("the log of {name}")))
+    Some(Output::new("the log", "readable", text).about(format!("the log of {name}")))
 }
 
 /// The acknowledged records, by their ids. With `has_lost`, also those that the current leader lacks.

@@ -23,7 +23,7 @@ use std::panic::resume_unwind;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use fencepost_engine::comparison::{Difference, Timing};
+use fencepost_engine::comparison::Timing;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::{assertion, effort};
@@ -31,6 +31,7 @@ use fencepost_registry::config::ResolvedConfig;
 use serde::Serialize;
 
 use self::bounds::Start;
+pub(super) use self::differences::FoundDifference;
 pub(crate) use self::harms::Cost;
 use self::ladder::{Ladder, Rung};
 use super::patch::Events;
@@ -77,7 +78,7 @@ impl Covered {
 pub(super) struct EqualEvents {
     /// The worst first.
     pub(super) costs: Vec<Cost>,
-    pub(super) differences: Vec<Difference>,
+    pub(super) differences: Vec<FoundDifference>,
     /// The events that each side has in the compared bounds.
     pub(super) events: Events,
     pub(super) covered: Covered,
@@ -195,7 +196,7 @@ impl Run<'_> {
         let results = self.run_all(&jobs);
         for ((rung, sides), (result, comparing)) in jobs.into_iter().zip(results) {
             if let Ok(outcome) = &result {
-                self.note_differences(outcome);
+                self.note_differences(&sides, outcome);
             }
             let ((), handling) = effort::measured(|| self.enter(rung, &sides, result));
             cost += comparing + handling;
@@ -204,13 +205,13 @@ impl Run<'_> {
     }
 
     /// Its work has a budget of its own, so that it costs no comparison.
-    fn note_differences(&mut self, outcome: &Outcome) {
+    fn note_differences(&mut self, sides: &Sides, outcome: &Outcome) {
         if self.hunt.design.is_patched {
             self.result.events.add(outcome);
         }
         if !self.seeking.is_zero() {
             let (found, cost) = effort::measured(|| differences::of(outcome, self.limits));
-            differences::add(&mut self.result.differences, found);
+            differences::add(&mut self.result.differences, found, sides.changed.instance.name());
             self.seeking = self.seeking.saturating_sub(cost);
             self.result.spent += cost;
         }
