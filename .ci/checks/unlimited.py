@@ -48,17 +48,15 @@ LARGER: list[tuple[str, ...]] = [
 ]
 # A limit on states gives the same results on every machine. These take less than a minute.
 MOST_STATES = 5_000_000
-# The limit of --deeper, which needs about 600 MB and half a CPU-hour.
-DEEPER_STATES = 25_000_000
 CUT, UNKNOWN = "cut short", "NO KNOWN CAUSE"
 Kinds = tuple[str, ...]
 
 
-def search(model: str, kinds: Kinds, states: int = MOST_STATES) -> str:
+def search(model: str, kinds: Kinds) -> str:
     question = ":".join([BOUNDS, *(KINDS[kind] for kind in kinds)])
     with tempfile.TemporaryDirectory() as folder:
         report = Path(folder, "report.json")
-        options = ["--engine=lean", "--threads=1", f"--state-limit={states}", f"--report={report}"]
+        options = ["--engine=lean", "--threads=1", f"--state-limit={MOST_STATES}", f"--report={report}"]
         done = subprocess.run([model, "check", question, *options], capture_output=True, text=True, check=False)
         summary, *violations = json.loads(report.read_text())["verdicts"]
     if summary["found"] not in ("holds", {"cut": "states"}):
@@ -72,25 +70,14 @@ def search(model: str, kinds: Kinds, states: int = MOST_STATES) -> str:
     return f"{extent}; {', '.join(sorted(causes)) or 'no violation'}"
 
 
-def deeper(args: argparse.Namespace, first: Table) -> int:
-    triples = [row for row, found in first.rows.items() if row.count(" + ") == 2 and found.startswith(CUT)]
-    table = Table("controller-deeper.txt")
-    for row in triples[args.part]:
-        table.compare(row, search(args.model, tuple(row.split(" + ")), DEEPER_STATES))
-    return table.finish(triples, args.bless) or int(any(UNKNOWN in found for found in table.rows.values()))
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", nargs="?", type=part, default="1/1", help="such as 2/3 (default: all rows)")
     parser.add_argument("--model", default="target/release/fencepost-model")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--bless", action="store_true", help="record the results")
-    parser.add_argument("--deeper", action="store_true", help="give a higher limit to the triples that reached it")
     args = parser.parse_args()
     table, row = Table("controller-unlimited.txt"), " + ".join
-    if args.deeper:
-        return deeper(args, table)
     levels = [*(list(itertools.combinations(KINDS, size)) for size in (1, 2, 3)), LARGER]
     too_large: list[Kinds] = []
 

@@ -78,7 +78,7 @@ fn acting_on_a_stale_message_breaks_kip_320() {
 
 #[test]
 fn a_breach_shows_the_content_of_each_late_message() {
-    let report = changed(REPLICAS, &[IGNORES_EPOCHS]).run(&format!("{TEST} {DRIVER} KIP-320"), 1);
+    let report = changed(REPLICAS, &[IGNORES_EPOCHS]).run(&format!("{TEST} {DRIVER}"), 1);
     assert_contains(&report, ", late: {\"");
 }
 
