@@ -1,5 +1,23 @@
+- target:
+    protocols:
+    - fencing
+    kinds:
+    - wire
+    features:
+    - assignment_interval
+    - classic_members
+    - leader_epochs
+    - request_validation
+    - static_members
+    - targets
+    - timers
+    - topics_change
+    - transactions
+    skipped:
+    - expire
+    - join_group
 - pinned:
-    count: 814
+    count: 816
     subjects_shown: true
     compared:
     - fencing/*
@@ -134,7 +152,7 @@
       504927ec 5082bea3 511f9c10 5138950c 5214dfad 524c9737 531c6ee9 53369fb5 537ad5bd 5381c447
       5454d919 54571f40 5485c19a 54e25452 550791ff 5598477f 55dbe906 561578ed 56da5ae2 56e795ff 56fdca22 5786020d 57ffb868
       5836bf5a 58f6b7b8 5901d367 594a7266 59602246 596a5f5e 596d91e1 599eda4a 59ab49a3 59c5befe 59cd6193 5a73f1c4 5aab770b 5af12840 5ba78c5b 5bca7410
-      5ca06015 5cd90139 5d49b5ef 5d5507c6 5deca9a5 5dff52fc 5e546cf6 5e65c0de 5e800256 5e956949 5eeb676e 5f9f3229 5fb0463d
+      5c198f52 5ca06015 5cd90139 5d49b5ef 5d5507c6 5deca9a5 5dff52fc 5e546cf6 5e65c0de 5e800256 5e956949 5eeb676e 5f5f7273 5f9f3229 5fb0463d
       60995359 60eeeab0 61241100 615e79e4 619133fd 61d69c6f 61e1cc46 61f519f8 626a7808 629ad83d 638b3344 63f2bc9b
       64286b3b 648164f8 64ce11ef 651996ae 652d9222 65311446 6565da73 65683b0d 656e5d5c 65b1cf06 65e935b2 65fca7a5 66154557 66bf145d 67001630
       68e8fdd5 68eae855 6a34b375 6a54e0b4 6ab14d8b 6ab4ab81 6af18b2e 6b5ae475 6b830b0c 6b93e6ea 6ba4a62f 6be4bc6b 6bf2f4fe

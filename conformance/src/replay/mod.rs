@@ -13,6 +13,7 @@ pub(crate) mod accepted;
 pub(crate) mod attempts;
 pub(crate) mod attribution;
 pub(crate) mod bugs;
+pub(crate) mod built_in;
 pub(crate) mod cause;
 pub(crate) mod compatibility;
 pub(crate) mod design;

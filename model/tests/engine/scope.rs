@@ -143,8 +143,8 @@ fn gallery_keeps_a_users_page_and_follows_no_link() {
     expect(&folder, "gallery --out g lost-ack", 0, &[]);
     fs::write(path("g/lost-ack.html"), "mine").expect("written");
     expect(&folder, "gallery --out g lost-ack", 0, &["lost-ack.html.orig"]);
-    fs::remove_file(path("g/index.html")).expect("removed");
-    std::os::unix::fs::symlink("lost-ack.html.orig", path("g/index.html")).expect("a link");
+    fs::remove_file(path("g/lost-ack.html")).expect("removed");
+    std::os::unix::fs::symlink("lost-ack.html.orig", path("g/lost-ack.html")).expect("a link");
     expect(&folder, "gallery --out g lost-ack", 2, &["symbolic link"]);
     assert_eq!(read(&folder, "g/lost-ack.html.orig"), "mine");
 }

@@ -16,11 +16,11 @@ use crate::judges::Mode;
 use crate::judges::replicas::{MAJORITY, THIRD};
 use crate::protocols::with_trace;
 use crate::replay::bugs::{fixes, records_a_bug};
+use crate::replay::built_in::built_in;
 use crate::replay::compatibility::Release;
 use crate::replay::design::{Choice, TargetDesign};
 use crate::replay::document::replay_document;
 use crate::replay::result::TraceResult;
-use crate::replay::selection::built_in;
 use crate::subjects::{Instance, Subject};
 use crate::targets::{Abilities, Fault, Feature, Hello, Kind, Settings};
 
