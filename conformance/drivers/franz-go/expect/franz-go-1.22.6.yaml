@@ -30,10 +30,6 @@
   step: '4'
   message: 'sends: expected nothing, got to B: fetch at 1, leader epoch 1'
   reason: it goes to the end of the epoch with no policy, too (README 1)
-- trace: consumer/preferred-replica-lags/strict/4-out-of-range-at-a-replica
-  step: '5'
-  message: 'sends f5: expected to A: fetch at 2, leader epoch 0, got to A: OffsetForLeaderEpoch: epoch 0, leader epoch 0'
-  reason: out of range at a follower, it asks the leader where the epoch ends (README 8)
 - trace: consumer/replaced-record/franz-go/violates-p5-told-twin
   step: '11'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 2, got to A: fetch at 2, leader epoch 2'
@@ -66,10 +62,6 @@
   step: '12'
   message: 'sends: expected nothing, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0'
   reason: a committed epoch is no lower bound of what metadata may say (README 5)
-- trace: consumer/stored-no-policy/seek-to-nearest/violates-p5-exception-twin
-  step: '4'
-  message: 'sends v1: expected to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1, got nothing'
-  reason: 'a seek with an epoch, in a partition that is in use, validates nothing (README 5)'
 - trace: consumer/stored-without-epoch/kip-320/violates-p5-told
   step: '4'
   message: 'sends: expected nothing, got to A: ListOffsets: earliest, leader epoch 0'
@@ -126,18 +118,10 @@
   step: '7'
   message: 'sends: expected nothing, got to C: fetch at 3, leader epoch 2'
   reason: a truncation moves the position and the fetch without a policy too, and is told (README 1)
-- trace: consumer/follower-fetch/follower-that-is-ahead
-  step: '7'
-  message: 'sends f5: expected to A: fetch at 0, leader epoch 1, got to B: fetch at 0, leader epoch 1'
-  reason: 'FENCED_LEADER_EPOCH from a follower: it stays with the follower while it asks for metadata (README 8)'
 - trace: consumer/follower-fetch/follower-that-is-behind
   step: '11'
   message: 'sends: expected nothing, got to B: fetch at 2, leader epoch 2'
   reason: what is under way is given up at a new leader, and asked for again (README 7)
-- trace: consumer/follower-fetch/out-of-range-at-a-follower
-  step: '8'
-  message: 'sends f7: expected to A: fetch at 2, leader epoch 1, got to A: OffsetForLeaderEpoch: epoch -1, leader epoch 1'
-  reason: 'OFFSET_OUT_OF_RANGE from a follower: the leader is asked for the end of the position''s epoch, even if it has none (README 8)'
 - trace: consumer/late-answers/fetch-fenced
   step: '4'
   message: 'sends f3: expected to A: fetch at 2, leader epoch 1, got nothing'
@@ -150,10 +134,6 @@
   step: '4'
   message: 'sends: expected nothing, got to B: ListOffsets: earliest, leader epoch 2'
   reason: what is under way is given up at a new leader, and asked for again (README 7)
-- trace: consumer/regression/kafka-19902-committed-without-epoch-none
-  step: '4'
-  message: 'sends: expected nothing, got to C: fetch at 4, leader epoch 2'
-  reason: OFFSET_OUT_OF_RANGE without a policy is returned, and the same fetch goes out again (README 8)
 - trace: consumer/regression/kafka-20716-marker-lost-committed-then-aborted
   step: '4'
   message: 'sends: expected nothing, got to C: fetch at 2, leader epoch 2'
@@ -262,10 +242,6 @@
   step: '8'
   message: 'sends: expected nothing, got to C: fetch at 3, leader epoch 2'
   reason: same cause as consumer/s20/same-leader-returns
-- trace: consumer/follower-fetch/connection-lost
-  step: '4'
-  message: 'sends f4: expected to A: fetch at 2, leader epoch 0, got nothing'
-  reason: after a lost connection it waits before it fetches again (README 8)
 - trace: consumer/follower-fetch/error-during-validation
   step: '8'
   message: 'sends v1: expected to A: OffsetForLeaderEpoch: epoch 0, leader epoch 0, got nothing'
@@ -298,6 +274,27 @@
   step: '3'
   message: 'sends f3: expected to B: fetch at 1, leader epoch -1, got to A: fetch at 1, leader epoch -1'
   reason: the driver's old brokers offer a Fetch version that cannot name a preferred replica
+- trace: consumer/stored-no-policy/seek-to-nearest/violates-p5-exception-twin
+  step: '6'
+  message: 'sends: expected nothing, got to B: fetch at 1, leader epoch 1'
+  reason: it goes to the end of the epoch with no policy, too (README 1)
+- trace: consumer/follower-fetch/follower-that-is-ahead
+  step: '7'
+  message: 'sends f5: expected to A: fetch at 0, leader epoch 1, got nothing'
+  reason: after FENCED_LEADER_EPOCH from a follower, it does not fetch again at once (README 8)
+- target:
+    protocols:
+    - consumer
+    kinds:
+    - wire
+    features:
+    - mixed_versions
+    - old_message_formats
+    - restart
+    - topics_change
+    - transactions
+    skipped:
+    - position
 - pinned:
     count: 442
     subjects_shown: true
