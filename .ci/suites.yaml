@@ -98,7 +98,7 @@ models:
     each: models
     needs: [programs]
     run: fencepost-model check --all --format summary '{}/*'
-    bless: fencepost-model check --all --format summary --bless --matrix model/matrix '{}/*'
+    bless: fencepost-model check --all --format summary --bless --matrix model/matrix
   full-audit:
     guards: The searches' caches and hints are right in every state of the default configurations.
     inputs: [ENGINE, MODELS]

@@ -7,50 +7,50 @@ classic:
     total: 10
 compaction:
   findings:
-    missed: [reopened-transaction, truncated-marker, stale-abort-entry, crash-before-the-checkpoint, length-of-the-round]
-    total: 10
+    missed: [follower-hides-abort, reopened-transaction, crash-before-the-checkpoint, length-of-the-round, gap-below-open-transaction]
+    total: 12
   mutants:
-    missed: [gap-not-skipped, empty-data-unseen, old-files-deleted-last-first, index-not-copied]
+    missed: [old-files-deleted-last-first]
     total: 31
 consumer:
   findings:
-    missed: [committed-epoch-before-metadata]
+    missed: []
     total: 4
   mutants:
     missed: []
     total: 10
 controller:
   findings:
-    missed: [elr-outlives-the-feature, minimum-raised, partition-before-settings, deleted-topic-blocks-registration, reassignment-waits-after-election]
+    missed: [elr-outlives-the-feature, minimum-raised, partition-before-settings, deleted-topic-blocks-registration]
     total: 17
   mutants:
     missed: []
     total: 11
 fencing:
   findings:
-    missed: [static-return]
+    missed: [static-return, late-subscription]
     total: 5
   mutants:
     missed: []
     total: 36
 gaps:
   findings:
-    missed: []
+    missed: [watermark-below-log-start]
     total: 4
   mutants:
     missed: []
     total: 6
 replication:
   findings:
-    missed: [lost-ack, resent-proposal, stale-future-replica]
+    missed: [resent-proposal, stale-future-replica]
     total: 5
   mutants:
-    missed: [no-elr]
+    missed: []
     total: 22
 tiering:
   findings:
-    missed: []
-    total: 14
+    missed: [unclean-remote-read]
+    total: 15
   mutants:
-    missed: [overlaps-stay-indexed, last-segment-sets-start, segment-counted-per-epoch]
+    missed: [overlaps-stay-indexed]
     total: 15
