@@ -122,6 +122,16 @@ CAUSES = [
         source="rd_kafka_cgrp_consumer_defer_offset_commit",
     ),
     Cause(
+        "leaves before it pauses",
+        Kind.BUG,
+        ("librdkafka cooperative*", "librdkafka eager*"),
+        ("poll-interval-expires",),
+        (READ,),
+        "After max.poll.interval.ms, librdkafka sends LeaveGroup before it pauses its partitions. A poll between the "
+        "two still gets a prefetched record. It is a race that needs a loaded machine.",
+        source="rd_kafka_cgrp_max_poll_interval_check_tmr_cb",
+    ),
+    Cause(
         "old position kept",
         Kind.BUG,
         ("kafka-python*",),
