@@ -78,12 +78,22 @@ def rules_of(program: str, model: str, variant: str) -> dict[str, str]:
     return {key: f"{key}={str(value).lower()}" for key, value in rules.items()}
 
 
+def rejected_rules(model: str) -> dict[str, list[str]]:
+    """Returns each rule that a stored counterexample is about, with the other rules that its harm needs."""
+    rejected = {}
+    for path in read(f"model/data/hunt/paths/{model}.yaml"):
+        if "=" in path["about"]:
+            named = re.findall(r":rule\.([^:]+)", path["configuration"])
+            rejected[path["about"]] = [rule for rule in named if rule != path["about"]]
+    return rejected
+
+
 def changes(program: str, model: str) -> Iterator[Change]:
     kafka, fixed = rules_of(program, model, KAFKA), rules_of(program, model, FIXED)
     mutants, limits = designs.mutants(model), read(f"fixtures/bugs/limits/{model}.yaml")["limits"]
     fixes = {"=".join(finding["rule"]) for finding in designs.findings(model).values() if "rule" in finding}
     fixes |= {limit["fix"] for limit in limits if "fix" in limit}
-    rejected = {path["about"] for path in read(f"model/data/hunt/paths/{model}.yaml") if "=" in path["about"]}
+    rejected = rejected_rules(model)
 
     for mutant, variants in mutants.items():
         is_in_fixed = any(rules_of(program, model, variant) == fixed for variant in variants)
@@ -91,16 +101,17 @@ def changes(program: str, model: str) -> Iterator[Change]:
     for bug in designs.history(model):
         variants = mutants.get(bug.get("mutant"), [FIXED])
         yield Change(HISTORY, bug["id"], tuple(designs.undone(bug, variant) for variant in variants))
-    for rule in sorted({kafka[key] for key, rule in fixed.items() if rule in fixes - {kafka[key]}} | rejected):
+    for rule in sorted({kafka[key] for key, rule in fixed.items() if rule in fixes - {kafka[key]}} | set(rejected)):
         # A rule of the fixed variant can do harm without the others.
-        yield Change(RULES, rule, (Design(model, KAFKA if rule in fixed.values() else FIXED, (rule,)),))
+        variant = KAFKA if rule in fixed.values() else FIXED
+        yield Change(RULES, rule, (Design(model, variant, (rule, *rejected.get(rule, []))),))
     for mutant, variants in mutants.items():
         yield Change(MUTANTS, mutant, tuple(Design(model, variant, (), mutant) for variant in variants))
     for variant in (FIXED, KAFKA):
         yield Change(HARMLESS, variant, (Design(model, variant),))
     # Some rules violate no property, and do harm only in a comparison with Kafka. They belong to neither kind.
     compared = {cost["rule"] for cost in read("fixtures/bugs/costs.yaml")}
-    costly = rejected | {limit.get("with") for limit in limits} | compared
+    costly = set(rejected) | {limit.get("with") for limit in limits} | compared
     for rule in sorted((fixes | set(fixed.values())) - set(kafka.values()) - costly):
         yield Change(HARMLESS, rule, (designs.alone(program, model, rule),))
 
