@@ -45,11 +45,15 @@ pub(crate) fn in_order<T, R: Send>(
     });
 }
 
+/// The number of threads that can run at once.
+pub(crate) fn cores() -> usize {
+    std::thread::available_parallelism().map_or(1, usize::from)
+}
+
 /// Returns the result of `work` for each item, in their order. It suits work that needs only a processor.
 pub(crate) fn map_on_all_cores<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let mut results = Vec::with_capacity(items.len());
-    in_order(cores.min(items.len()), items.iter(), work, |result| {
+    in_order(cores().min(items.len()), items.iter(), work, |result| {
         results.push(result);
         ControlFlow::Continue(())
     });

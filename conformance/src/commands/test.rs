@@ -45,7 +45,8 @@ pub(super) struct TestArgs {
     target: TargetArgs,
     #[command(flatten)]
     broker: BootstrapArgs,
-    /// Number of traces or histories to play at once [default: 1, or 32 with --bootstrap]
+    /// Number of traces or histories to play at once [default: 1 for a driver, 32 with --bootstrap, and one per core
+    /// for the reference]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), help_heading = "Target")]
     jobs: Option<u16>,
     /// Also require the exact responses of a Kafka release, such as kafka-4.4, and excuse its known bugs

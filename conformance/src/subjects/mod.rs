@@ -99,6 +99,11 @@ impl Subject for BuiltIn {
     fn launch(&self) -> Result<Box<dyn Implementation + '_>, Fault> {
         Ok(Box::new(Reference::default()))
     }
+
+    /// Its instances share nothing, unlike the copies of a driver, which may use the same files or ports.
+    fn parallel_tests(&self) -> Option<usize> {
+        Some(crate::pool::cores())
+    }
 }
 
 impl Subject for DriverCommand {

@@ -17,9 +17,9 @@ classic:
     wrong: []
 compaction:
   harmless:
-    changes: 12
+    changes: 14
     effort: 1
-    wrong: []
+    wrong: [last_batch_before=last-stable]
   history:
     changes: 12
     effort: 1
@@ -29,14 +29,14 @@ compaction:
     effort: 1
     wrong: []
   rules:
-    changes: 13
+    changes: 15
     effort: 1
     wrong: []
 consumer:
   harmless:
     changes: 5
     effort: 1
-    wrong: []
+    wrong: [keeps_early_epoch=true]
   history:
     changes: 1
     effort: 1
@@ -46,12 +46,12 @@ consumer:
     effort: 1
     wrong: []
   rules:
-    changes: 9
+    changes: 10
     effort: 1
     wrong: []
 controller:
   harmless:
-    changes: 15
+    changes: 7
     effort: 1
     wrong: []
   history:
@@ -63,12 +63,12 @@ controller:
     effort: 1
     wrong: []
   rules:
-    changes: 16
+    changes: 9
     effort: 1
     wrong: []
 fencing:
   harmless:
-    changes: 5
+    changes: 3
     effort: 1
     wrong: []
   history:
@@ -102,7 +102,7 @@ gaps:
     wrong: []
 replication:
   harmless:
-    changes: 8
+    changes: 5
     effort: 1
     wrong: []
   history:
@@ -114,12 +114,12 @@ replication:
     effort: 1
     wrong: []
   rules:
-    changes: 9
+    changes: 10
     effort: 1
     wrong: []
 tiering:
   harmless:
-    changes: 21
+    changes: 20
     effort: 1
     wrong: []
   history:
@@ -131,6 +131,6 @@ tiering:
     effort: 1
     wrong: []
   rules:
-    changes: 18
+    changes: 19
     effort: 1
     wrong: [forgets_deleted_uploads=false, truncates_uploaded_offset=false]
