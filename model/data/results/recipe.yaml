@@ -17,9 +17,9 @@ classic:
     wrong: []
 compaction:
   harmless:
-    changes: 14
+    changes: 13
     effort: 1
-    wrong: [last_batch_before=last-stable]
+    wrong: []
   history:
     changes: 12
     effort: 1
