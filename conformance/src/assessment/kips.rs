@@ -6,7 +6,7 @@ use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, Protocol, TraceId};
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
-use super::parts::{missing_fault, untested};
+use super::parts::{has_replicas, missing_fault, untested};
 use super::promises::Judged;
 use super::some_ids;
 use crate::replay::attribution::Controls;
@@ -15,7 +15,6 @@ use crate::replay::cause::Promise;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
 use crate::replay::verdict::Verdict;
-use crate::targets::Feature;
 
 pub(crate) const KIP_1251: &str = "KIP-1251";
 
@@ -149,7 +148,7 @@ impl Request<'_> {
             let result = (!evidence.is_empty()).then(|| KipResult::decide(name, evidence, bugs))?;
             let untested = untested(name, self.view, observed, judged);
             // A KIP that no test has touched has its own advice, unless the target's replicas could show it.
-            let applies = !result.is_untouched() || self.view.hello.features.contains(&Feature::Convergence);
+            let applies = !result.is_untouched() || has_replicas(self.view);
             let missing = if applies && has_replication { missing_fault(&untested, self.view) } else { None };
             Some(result.requiring_its_fault(missing).without(|| untested))
         };

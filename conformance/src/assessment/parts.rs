@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use fencepost_bugs::Bug;
 use fencepost_fixtures::consumer::CONSUMER;
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::{Document, compaction, fencing, replication};
+use fencepost_fixtures::{Document, Protocol, compaction, fencing, replication};
 
 use super::promises::Judged;
 use super::situations::{
@@ -142,12 +142,20 @@ pub(super) fn untested(kip: &str, view: View<'_>, observed: &[Observed<'_>], jud
     names
 }
 
+/// True if the target runs replicas that follow each other. A consumer or a set of functions has none, whatever its features are.
+pub(super) fn has_replicas(view: View<'_>) -> bool {
+    let hello = view.hello;
+    hello.protocols.contains(&Protocol::Replication)
+        && hello.kinds.iter().any(|kind| *kind != Kind::Function)
+        && hello.features.contains(&Feature::Convergence)
+}
+
 /// Says why the KIP cannot count as kept, if the `untested` parts include the fault that it is about.
 pub(super) fn missing_fault(untested: &[&str], view: View<'_>) -> Option<String> {
     let has = |feature| view.hello.features.contains(&feature);
     let (fault, feature) = if untested.contains(&RESTART.name) {
         ("no replica restarted", Feature::Restart)
-    } else if untested.contains(&FENCED_FOLLOWER) && has(Feature::Convergence) {
+    } else if untested.contains(&FENCED_FOLLOWER) && has_replicas(view) {
         // A target without replicas can still keep the consumer's half of KIP-320.
         ("no replica received a message from an earlier leader epoch", Feature::Network)
     } else {
