@@ -84,7 +84,8 @@ impl Requirements {
 
     /// Adds the trace's file, unless the trace is built in. A copy of a built-in trace counts as that trace.
     pub(crate) fn add_trace(&mut self, fixture: &Fixture) {
-        if !names_bugs(&fixture.source) && !is_built_in(fixture) {
+        // Looking up a name costs more than playing a trace, so it comes last, and once per source.
+        if !is_built_in(fixture) && (self.files.contains_key(&fixture.source) || !names_bugs(&fixture.source)) {
             self.files.entry(fixture.source.clone()).or_default().push(fixture.id().clone());
         }
     }
