@@ -46,8 +46,8 @@ REPLAY_SECONDS = 1800
 TAKEN_BACK_PERIOD = 5
 # The most values that a uniform draw puts into a list.
 LONGEST_LIST = 4
-# A driver runs one release, and a trace delivers a fetch in one step and has no write that fails. So paths on a driver keep
-# these keys off.
+# A driver runs one release, and a trace delivers a fetch in one step and has no write that fails. So paths
+# on a driver keep these keys off.
 KEPT_OFF = {
     "replication": {"split_fetches": "false", "old_formats": "none"},
     "fencing": {"other": "none", "failed_writes": "false"},
