@@ -901,22 +901,10 @@
   message: 'group: expected epoch 2, target of epoch 2, empty, got epoch 2, target of epoch 1, empty'
   reason: Before 4.4 the target of an empty group stays behind its group epoch until someone joins.
   link: docs/protocols/fencing.md
-- trace: fencing/regression/instance-id-left-behind
-  step: '1.1'
-  message: 'answer: expected error UNKNOWN_MEMBER_ID, got epoch 1, no assignment sent'
-  reason: Before 4.4 the static index keeps an instance id that its member no longer has.
-  link: docs/protocols/fencing.md
 - trace: fencing/regression/load-of-tombstones
   step: '0'
   message: 'group: expected epoch 2, target of epoch 2, empty, got epoch 2, target of epoch 1, empty'
   reason: Before 4.4 the target of an empty group stays behind its group epoch until someone joins.
-  link: docs/protocols/fencing.md
-- trace: fencing/regression/orphan-in-the-static-index
-  step: '1.1'
-  message: 'answer: expected error UNKNOWN_MEMBER_ID, got error FENCED_INSTANCE_ID'
-  harms:
-    the result of leave is wrong: 2=6905b03a
-  reason: Before 4.4 the static index keeps an instance id that its member no longer has.
   link: docs/protocols/fencing.md
 - trace: fencing/regression/slow-handler-commits-with-the-newest-epoch
   step: '6'
@@ -1074,6 +1062,26 @@
   step: '1'
   message: 'answer: expected error INVALID_REQUEST, got epoch 1, assigned t-0 t-1'
   reason: Kafka refuses this join only since the candidate of 4.4.1 (PR 23542).
+- trace: replication/controller/model/finding/deleted-replica-elected-twin
+  step: '5'
+  message: 'answer: expected error NEW_LEADER_ELECTED, got A leads epoch 0, ISR {A, D}, partition epoch 4, replicas [B, C, D, A], adding {D}, removing {A}, fenced {B, C}'
+  reason: A reassignment waits for every replica of its target (KAFKA-19975, fixed in 4.3)
+- trace: replication/controller/model/finding/deleted-replica-elected
+  step: '5'
+  message: 'answer: expected error NEW_LEADER_ELECTED, got A leads epoch 0, ISR {A, D}, partition epoch 4, replicas [B, C, D, A], adding {D}, removing {A}, fenced {B, C}'
+  reason: same cause as replication/controller/model/finding/deleted-replica-elected-twin
+- trace: replication/controller/model/finding/dropped-disk-elected-twin
+  step: '6'
+  message: 'answer: expected (nobody) leads epoch 2, ISR {}, ELR {A, B}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1, got (nobody) leads epoch 2, ISR {}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1'
+  reason: A broker's report of a new directory clears the ELR (PR 20716)
+- trace: replication/controller/model/finding/dropped-disk-elected
+  step: '6'
+  message: 'answer: expected (nobody) leads epoch 2, ISR {}, ELR {A, B}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1, got (nobody) leads epoch 2, ISR {}, partition epoch 4, last known leader B, replicas [A, B, C], fenced {A, B, C}, B in directory 1'
+  reason: same cause as replication/controller/model/finding/dropped-disk-elected-twin
+- trace: replication/controller/second-record-drops-the-directory
+  step: '7'
+  message: 'answer: expected E leads epoch 4, ISR {E}, recovering, partition epoch 7, replicas [B, A, E, C], fenced {A, B, C}, E in an unknown directory, got E leads epoch 2, ISR {E}, recovering, partition epoch 6, replicas [B, A, E, C, D], adding {E}, removing {D}, fenced {A, B, C}, A in directory 2, D in an unknown directory, E in an unknown directory'
+  reason: A reassignment waits for every replica of its target (KAFKA-19975, fixed in 4.3)
 - target:
     protocols:
     - compaction

@@ -764,22 +764,10 @@
   message: 'group: expected epoch 3, target of epoch 3, empty, got epoch 3, target of epoch 2, empty'
   reason: Before 4.4 the target of an empty group stays behind its group epoch until someone joins.
   link: docs/protocols/fencing.md
-- trace: fencing/regression/instance-id-left-behind
-  step: '1.1'
-  message: 'answer: expected error UNKNOWN_MEMBER_ID, got epoch 2, no assignment sent'
-  reason: Before 4.4 the static index keeps an instance id that its member no longer has.
-  link: docs/protocols/fencing.md
 - trace: fencing/regression/load-of-tombstones
   step: '0'
   message: 'group: expected epoch 3, target of epoch 3, empty, got epoch 3, target of epoch 2, empty'
   reason: Before 4.4 the target of an empty group stays behind its group epoch until someone joins.
-  link: docs/protocols/fencing.md
-- trace: fencing/regression/orphan-in-the-static-index
-  step: '1.1'
-  message: 'answer: expected error UNKNOWN_MEMBER_ID, got error FENCED_INSTANCE_ID'
-  harms:
-    the result of leave is wrong: 2=39117271
-  reason: Before 4.4 the static index keeps an instance id that its member no longer has.
   link: docs/protocols/fencing.md
 - trace: fencing/regression/slow-handler-commits-with-the-newest-epoch
   step: '6'

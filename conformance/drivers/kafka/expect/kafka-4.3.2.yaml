@@ -701,18 +701,6 @@
   message: 'outcome: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
   link: docs/protocols/fencing.md
-- trace: fencing/regression/instance-id-left-behind
-  step: '1.1'
-  message: 'answer: expected error UNKNOWN_MEMBER_ID, got epoch 2, no assignment sent'
-  reason: Before 4.4 the static index keeps an instance id that its member no longer has.
-  link: docs/protocols/fencing.md
-- trace: fencing/regression/orphan-in-the-static-index
-  step: '1.1'
-  message: 'answer: expected error UNKNOWN_MEMBER_ID, got error FENCED_INSTANCE_ID'
-  harms:
-    the result of heartbeat is wrong: 1=5c02437a
-  reason: Before 4.4 the static index keeps an instance id that its member no longer has.
-  link: docs/protocols/fencing.md
 - trace: fencing/regression/slow-handler-commits-with-the-newest-epoch
   step: '6'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-1; committed: expected t-1 = 3, got t-1 = 2'
