@@ -124,11 +124,11 @@ CAUSES = [
     Cause(
         "leaves before it pauses",
         Kind.BUG,
-        ("librdkafka cooperative*", "librdkafka eager*"),
+        ("librdkafka cooperative",),
         ("poll-interval-expires",),
         (READ,),
         "After max.poll.interval.ms, librdkafka sends LeaveGroup before it pauses its partitions. A poll between the "
-        "two still gets a prefetched record. It is a race that needs a loaded machine.",
+        "two can still get a prefetched record. We have seen this race on a loaded machine.",
         source="rd_kafka_cgrp_max_poll_interval_check_tmr_cb",
     ),
     Cause(
