@@ -30,15 +30,16 @@ pub struct Replica {
 }
 
 impl Replica {
-    fn new(in_isr: bool, is_tiered: bool) -> Self {
-        let (log, fetcher, checkpoint) = (Log::new(is_tiered), Fetcher::default(), Checkpoint::default());
+    fn new(in_isr: bool, log: Log) -> Self {
+        let fetcher = Fetcher::default();
+        let checkpoint = Checkpoint::default();
         Self { log, fetcher, checkpoint, in_isr, position: 0, is_unchecked: false }
     }
 }
 
 impl Default for Replica {
     fn default() -> Self {
-        Self::new(false, false)
+        Self::new(false, Log::new(false, false))
     }
 }
 
@@ -61,13 +62,17 @@ pub struct Cluster {
 clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, is_copy_disabled, copy_task, expiration_task, remote, left, history);
 
 impl Cluster {
-    /// Broker A leads in epoch 0, and all logs are empty.
+    /// Broker A leads in epoch 0, and all logs are empty. They keep their snapshot files in any bounds, as a trace needs.
     #[must_use]
     pub fn empty(setting: &Setting) -> Self {
-        let Bounds { brokers, outside, tiering, uploaded, budget: mut left, .. } = setting.bounds;
+        Self::of_empty_logs(setting, Log::new(setting.bounds.tiering, true))
+    }
+
+    fn of_empty_logs(setting: &Setting, log: Log) -> Self {
+        let Bounds { brokers, outside, uploaded, budget: mut left, .. } = setting.bounds;
         (left.writes, left.rolls) = (left.writes + uploaded, left.rolls + uploaded * (brokers - outside));
         let mut cluster = Self {
-            replicas: (0..brokers).map(|broker| Replica::new(broker < brokers - outside, tiering)).collect(),
+            replicas: (0..brokers).map(|broker| Replica::new(broker < brokers - outside, log)).collect(),
             leader: 0,
             epoch: 0,
             epoch_start: 0,
@@ -101,7 +106,8 @@ impl Cluster {
 
     pub(crate) fn new(setting: &Setting) -> Self {
         let prelude = Self::prelude(&setting.bounds);
-        prelude.into_iter().fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
+        let log = Log::new(setting.bounds.tiering, setting.bounds.budget.transactional > 0);
+        prelude.into_iter().fold(Self::of_empty_logs(setting, log), |cluster, step| cluster.after(setting, step))
     }
 
     #[must_use]
@@ -174,7 +180,8 @@ impl Cluster {
             Step::BumpEpoch => self.elect(self.leader, context),
             Step::Shrink(follower) => self.leave_isr(follower),
             Step::Replace(follower) => {
-                *self.replica_mut(follower) = Replica::new(false, self.is_tiered());
+                let log = Log::new(self.is_tiered(), self.leader_log().has_snapshot_files);
+                *self.replica_mut(follower) = Replica::new(false, log);
                 self.remote.read(follower, 0, context);
                 self.leave_isr(follower);
             }

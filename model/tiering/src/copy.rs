@@ -111,7 +111,7 @@ impl Cluster {
         // The constructor of `RemoteLogSegmentMetadata` rejects a segment without epochs.
         epochs.earliest()?;
         let aborts: Aborts = log.aborts.iter().copied().filter(|one| (base..next).contains(&one.marker)).collect();
-        Some(Segment { base, records, epochs, checkpoint, snapshot: pair[1].snapshot, aborts })
+        Some(Segment { base, records, epochs, checkpoint, snapshot: log.producer_at(next), aborts })
     }
 
     /// The task announces its next copy.

@@ -125,7 +125,7 @@ impl Cluster {
         match respond(&leader, replica.fetcher) {
             Response::Records(record) => {
                 let log = &replica.log;
-                let keeps_transaction = log.open.is_some() && log.start == log.end();
+                let keeps_transaction = log.open().is_some() && log.start == log.end();
                 let diverges = || !leader.records.starts_with(&log.records);
                 context.mark_if(keeps_transaction && diverges(), Label::DivergenceDeleted);
                 self.accept_fetch(follower, context);
@@ -281,10 +281,10 @@ impl Replica {
             }
             Stage::NeedsSnapshot(id) => {
                 let snapshot = remote.segment(id).snapshot;
-                context.mark_if(snapshot.is_some(), Label::SnapshotHasTransaction);
+                context.mark_if(snapshot.open().is_some(), Label::SnapshotHasTransaction);
                 // Kafka's reload deletes the downloaded file, which has the name of the empty snapshot from step 1.
                 if context.rules().restores_producers && !context.has(Mutant::BootstrapSkipsSnapshot) {
-                    self.log.restore_producers(snapshot);
+                    self.log.restore_producer(snapshot);
                 }
                 self.fetch_from_end();
                 context.mark(Label::BootstrapEnds);

@@ -28,6 +28,7 @@ pub mod fetch;
 pub mod labels;
 pub mod log;
 mod monitor;
+mod producers;
 pub(crate) mod promises;
 pub(crate) mod properties;
 pub mod read;

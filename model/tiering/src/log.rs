@@ -1,4 +1,4 @@
-//! One replica's local log (`UnifiedLog`, `LogLoader` and `ProducerStateManager`).
+//! One replica's local log (`UnifiedLog` and `LogLoader`).
 //!
 //! ```text
 //! offset      0    1    2    3    4
@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::epochs::{Epoch, Epochs, MOST_RECORDS, Offset};
 use super::labels::Label;
+use super::producers::{Producer, Snapshots};
 use super::setting::{Context, Mutant};
 use fencepost_engine::parts::list::List;
 
@@ -31,24 +32,8 @@ pub struct Record {
     pub kind: Kind,
 }
 
-impl Record {
-    /// The first offset of the transaction that is open after this record.
-    fn leaves_open(self, offset: Offset, open: Option<Offset>) -> Option<Offset> {
-        match self.kind {
-            Kind::Plain => open,
-            Kind::Transactional => open.or(Some(offset)),
-            Kind::Abort => None,
-        }
-    }
-}
-
 /// The records from offset 0 on.
 pub(crate) type Records = List<Record, MOST_RECORDS>;
-
-/// The first offset of the transaction that `records` leave open, if a producer state had `open` at the offset `from`.
-pub(super) fn replay(records: &[Record], from: Offset, open: Option<Offset>) -> Option<Offset> {
-    (0..).zip(records).skip(from.into()).fold(open, |open, (offset, record)| record.leaves_open(offset, open))
-}
 
 /// An entry of a transaction index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -62,8 +47,6 @@ pub(super) type Aborts = List<Aborted, 3>;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct LocalSegment {
     pub base: Offset,
-    /// The producer snapshot at `base`: the first offset of the open transaction.
-    pub(crate) snapshot: Option<Offset>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -81,14 +64,16 @@ pub struct Log {
     /// The replica believes that every offset below this one is uploaded (`highestOffsetInRemoteStorage` + 1). A restart resets it.
     pub uploaded: Offset,
     pub high_watermark: Offset,
-    /// The producer state: the first offset of the open transaction.
-    pub open: Option<Offset>,
+    pub(crate) producer: Producer,
+    pub(crate) snapshots: Snapshots,
+    /// False in a search without transactions, where the snapshots would only add states.
+    pub(crate) has_snapshot_files: bool,
     /// The transaction indexes of the local segments.
     pub(crate) aborts: Aborts,
 }
 
 impl Log {
-    pub(crate) fn new(is_tiered: bool) -> Self {
+    pub(crate) fn new(is_tiered: bool, has_snapshot_files: bool) -> Self {
         Self {
             records: Records::default(),
             segments: List::of(LocalSegment::default()),
@@ -98,7 +83,9 @@ impl Log {
             local_start: 0,
             uploaded: 0,
             high_watermark: 0,
-            open: None,
+            producer: Producer::Unknown,
+            snapshots: Snapshots::default(),
+            has_snapshot_files,
             aborts: Aborts::default(),
         }
     }
@@ -128,16 +115,17 @@ impl Log {
         let offset = self.end();
         self.epochs.assign(record.epoch, offset);
         // A marker enters the index only if the producer state knows the transaction that it ends.
-        if let (Kind::Abort, Some(first)) = (record.kind, self.open) {
+        if let (Kind::Abort, Some(first)) = (record.kind, self.open()) {
             self.aborts.push(Aborted { first, marker: offset });
         }
-        self.open = record.leaves_open(offset, self.open);
+        self.producer = self.producer.after(record, offset);
         self.records.push(record);
     }
 
     pub(super) fn roll(&mut self) {
         assert!(self.active().base < self.end(), "an empty segment does not roll");
-        self.segments.push(LocalSegment { base: self.end(), snapshot: self.open });
+        self.segments.push(LocalSegment { base: self.end() });
+        self.take_snapshot(self.end());
     }
 
     pub(super) fn set_high_watermark(&mut self, offset: Offset) {
@@ -147,7 +135,7 @@ impl Log {
     /// The offset below which no transaction is undecided, as far as the replicated records show.
     pub(crate) fn last_stable_offset(&self) -> Offset {
         let unreplicated = self.aborts.iter().find(|aborted| aborted.marker >= self.high_watermark);
-        let first = unreplicated.map(|aborted| aborted.first).or(self.open);
+        let first = unreplicated.map(|aborted| aborted.first).or(self.open());
         first.map_or(self.high_watermark, |first| first.max(self.start).min(self.high_watermark))
     }
 
@@ -193,6 +181,8 @@ impl Log {
             context.mark_if(next > self.start, Label::LocalRetentionMovesStart);
             self.advance_start(next);
         }
+        let segments = self.segments;
+        self.snapshots.retain(|one| one.offset >= next || segments.iter().all(|segment| segment.base != one.offset));
         self.segments.retain(|segment| segment.base >= next);
         self.aborts.retain(|aborted| aborted.marker >= next);
     }
@@ -202,9 +192,10 @@ impl Log {
         self.records = earlier.iter().copied().collect();
         let end = self.end();
         assert!(start <= end, "a log does not start after its end");
-        self.segments = List::of(LocalSegment { base: end, snapshot: None });
-        (self.epochs, self.aborts, self.open) = (Epochs::default(), Aborts::default(), None);
+        self.segments = List::of(LocalSegment { base: end });
+        (self.epochs, self.aborts) = (Epochs::default(), Aborts::default());
         (self.start, self.high_watermark) = (start, end);
+        self.restore_producer(Producer::Unknown);
         if self.is_tiered && !context.has(Mutant::LocalStartLeftBehind) {
             self.local_start = end;
         }
@@ -226,7 +217,7 @@ impl Log {
         self.epochs.truncate_from_end(offset);
         self.start = self.start.min(offset);
         self.high_watermark = self.high_watermark.min(offset);
-        self.rebuild_producers();
+        self.truncate_producer();
         self.check_tier_offsets(context);
     }
 
@@ -239,7 +230,7 @@ impl Log {
             if context.rules().keeps_tiered_history {
                 (self.start, self.epochs) = (old.start, old.epochs);
                 self.epochs.truncate_from_end(offset);
-                self.restore_producers(replay(&self.records, self.start, None));
+                self.restore_producer(Producer::Unknown.replayed(&self.records, self.start));
             }
         }
     }
@@ -257,21 +248,6 @@ impl Log {
         }
     }
 
-    /// Loads a producer snapshot into an empty log.
-    pub(super) fn restore_producers(&mut self, snapshot: Option<Offset>) {
-        assert_eq!(self.base(), self.end(), "only an empty log takes a snapshot from elsewhere");
-        (self.segments[0].snapshot, self.open) = (snapshot, snapshot);
-    }
-
-    /// Kafka deletes the snapshots up to the log start offset, and replays the log from the latest other one.
-    fn rebuild_producers(&mut self) {
-        let start = self.start;
-        for segment in self.segments.iter_mut().filter(|segment| segment.base <= start) {
-            segment.snapshot = None;
-        }
-        self.open = replay(&self.records, self.active().base.max(start), self.active().snapshot);
-    }
-
     /// The log start offset in the checkpoint file. Kafka omits one that the first segment implies.
     pub(super) fn start_checkpoint(&self, context: &Context<'_>) -> Offset {
         let is_always_written = self.is_tiered && !context.has(Mutant::StartNotCheckpointed);
@@ -281,24 +257,25 @@ impl Log {
     /// After a crash, Kafka reads each segment from the recovery point on (`LogLoader#recoverSegment`). That rebuilds its
     /// transaction index and the next snapshot, and caches later epochs. `first` is the index of the first such segment.
     fn recovered(mut self, first: usize, start: Offset) -> Self {
-        let (records, old) = (self.records, self.segments);
-        self.aborts.retain(|aborted| aborted.marker < old[first].base);
-        self.records.truncate(old[first].base);
-        for index in first..old.len() {
+        let records = self.records;
+        let segments = self.segments;
+        self.start = start;
+        self.aborts.retain(|aborted| aborted.marker < segments[first].base);
+        self.records.truncate(segments[first].base);
+        for (index, segment) in segments.iter().enumerate().skip(first) {
             // The snapshots up to the log start offset are deleted, but the segment is read from its base.
-            let LocalSegment { base, snapshot } = self.segments[index];
-            self.open = if base > start { snapshot } else { None };
-            for record in &records[base.into()..old.get(index + 1).map_or(records.len(), |next| next.base.into())] {
+            self.rebuild_producer();
+            let next = segments.get(index + 1).map_or(records.len(), |next| next.base.into());
+            for record in &records[segment.base.into()..next] {
                 let epochs = self.epochs;
                 self.append(*record);
                 if epochs.latest() >= Some(record.epoch) {
                     self.epochs = epochs;
                 }
             }
-            if let Some(next) = self.segments.get_mut(index + 1) {
-                next.snapshot = self.open;
-            }
+            self.take_snapshot(self.end());
         }
+        self.remove_stray_snapshots();
         self
     }
 
@@ -311,10 +288,12 @@ impl Log {
 
     /// Loads the log from its files and checkpoints (`LogLoader#load`, and the constructor of `UnifiedLog`).
     pub(super) fn load(&mut self, checkpoint: Checkpoint, was_clean: bool, context: &mut Context<'_>) {
-        if !was_clean {
+        let old_start = self.start;
+        if was_clean {
+            self.take_snapshot(self.end());
+        } else {
             *self = self.recovered(self.segments.len() - 1, checkpoint.start);
         }
-        let old = *self;
         if self.end() < checkpoint.start {
             // A truncation has ended below the checkpoint. No property reads the records that the log skips.
             let mut earlier = self.records;
@@ -326,14 +305,10 @@ impl Log {
         self.local_start = checkpoint.start.max(self.base());
         let has_remote_range = self.is_tiered && !context.has(Mutant::RestartDropsRemoteRange);
         self.start = if has_remote_range { checkpoint.start } else { self.local_start };
-        context.mark_if(self.start < old.start, Label::StartForgotten);
+        context.mark_if(self.start < old_start, Label::StartForgotten);
         self.uploaded = 0;
         self.set_high_watermark(checkpoint.high_watermark);
-        self.rebuild_producers();
-        // The shutdown or the recovery has left a snapshot at the log end.
-        if self.start < self.end() {
-            self.open = old.open;
-        }
+        self.load_producer(was_clean);
     }
 }
 

@@ -80,7 +80,7 @@ pub(crate) static CLAIMS: &[Claim<Tiering>] = &[
                 .or_else(|| wrong_isolation(&state.actors, world.protocol.setting()))
                 .is_none()
         },
-        applies: |_, state| state.actors.leader_log().open.is_some(),
+        applies: |_, state| state.actors.leader_log().open().is_some(),
     },
     Claim {
         id: "T8",

@@ -13,6 +13,7 @@ use super::cluster::Broker;
 use super::epochs::{Epoch, Epochs, MOST_EPOCHS, Offset};
 use super::labels::Label;
 use super::log::{Aborts, Records};
+use super::producers::Producer;
 use super::setting::{Bounds, Context, Mutant, Setting};
 use fencepost_engine::copying::clone_by_field;
 
@@ -31,7 +32,7 @@ pub struct Segment {
     /// The uploader's whole epoch cache below the segment's end.
     pub(crate) checkpoint: Epochs,
     /// The producer snapshot at the segment's end.
-    pub(crate) snapshot: Option<Offset>,
+    pub(crate) snapshot: Producer,
     pub(crate) aborts: Aborts,
 }
 

@@ -6,7 +6,7 @@ use smallvec::SmallVec;
 use super::cluster::{Broker, Cluster};
 use super::epochs::Offset;
 use super::fetch::Stage;
-use super::log::replay;
+use super::producers::open_transaction;
 use super::setting::Setting;
 use fencepost_engine::parts::one_actor::push_if;
 
@@ -185,7 +185,7 @@ impl Cluster {
         offer(left.writes > 0, Step::Write);
         offer(left.transactional > 0, Step::WriteInTransaction);
         // The coordinator sends the marker to each leader until one has replicated it.
-        offer(replay(&log.records, 0, None).is_some(), Step::Abort);
+        offer(open_transaction(&log.records, 0).is_some(), Step::Abort);
         for (broker, replica) in self.numbered() {
             offer(left.rolls > 0 && replica.log.active().base < replica.log.end(), Step::Roll(broker));
         }

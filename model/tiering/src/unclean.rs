@@ -6,7 +6,8 @@
 use super::cluster::{Broker, Cluster};
 use super::epochs::Offset;
 use super::labels::Label;
-use super::log::{Log, replay};
+use super::log::Log;
+use super::producers::open_transaction;
 use super::read::read;
 use super::remote::View;
 use super::setting::{Context, Setting};
@@ -29,7 +30,7 @@ impl Cluster {
         context.mark_if(lacks_more, Label::FollowerLacksRemoteRecords);
 
         // The earlier records of the transaction can be in an overlapping segment, or be uploaded again.
-        let is_in_transaction = |at: Offset| replay(&log.records[..at.into()], log.start, None).is_some();
+        let is_in_transaction = |at: Offset| open_transaction(&log.records[..at.into()], log.start).is_some();
         let lacks_end = (log.start..log.base()).any(|at| lacks(log, at) && is_in_transaction(at));
         context.mark_if(lacks_end, Label::WinnerLacksTransactionEnd);
 

@@ -7,7 +7,8 @@ use super::cluster::{Broker, Cluster, Replica};
 use super::copy::find_log_start;
 use super::epochs::Offset;
 use super::fetch::Fetcher;
-use super::log::{Kind, Log, replay};
+use super::log::{Kind, Log};
+use super::producers::open_transaction;
 use super::read::{Fetched, Isolation, fetch, read};
 use super::remote::View;
 use super::setting::Setting;
@@ -108,7 +109,7 @@ pub(crate) fn exposed_abort(cluster: &Cluster, setting: &Setting) -> Culprit {
 /// A record that a `read_committed` fetch returns although it is not stable, or withholds although it is.
 pub(crate) fn wrong_isolation(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (committed, removable) = (&cluster.history.committed, cluster.history.removable);
-    let stable_from = |start| replay(committed, start, None).unwrap_or(committed.length());
+    let stable_from = |start| open_transaction(committed, start).unwrap_or(committed.length());
     in_responses(cluster, setting, Isolation::ReadCommitted, |log, offset, fetched| {
         // A replica need not know the records of a transaction that may be gone.
         let first_unstable = stable_from(log.start.max(removable)).max(offset);
@@ -151,9 +152,10 @@ pub(crate) fn wrong_producer_state(cluster: &Cluster) -> Culprit {
     cluster.numbered().filter(|(broker, replica)| is_whole(*broker, replica)).find_map(|(broker, replica)| {
         let log = &replica.log;
         // A replica need not know the records of the transaction that may be gone.
-        let required = replay(&log.records, log.start.max(cluster.history.removable), None);
-        let missing = required.filter(|first| log.open.is_none_or(|open| open > *first));
-        let phantom = if log.open.is_some() && replay(&log.records, 0, None).is_none() { log.open } else { None };
+        let required = open_transaction(&log.records, log.start.max(cluster.history.removable));
+        let missing = required.filter(|first| log.open().is_none_or(|open| open > *first));
+        let phantom =
+            if log.open().is_some() && open_transaction(&log.records, 0).is_none() { log.open() } else { None };
         Some((broker, missing.or(phantom)?))
     })
 }
@@ -197,7 +199,7 @@ pub fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
 #[must_use]
 pub fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (log, view) = (cluster.leader_log(), cluster.remote.latest(setting));
-    let stable = replay(&log.records, log.start, None).unwrap_or(log.end()).min(log.last_stable_offset());
+    let stable = open_transaction(&log.records, log.start).unwrap_or(log.end()).min(log.last_stable_offset());
     let closed = log.segments.iter().map(|segment| segment.base).rfind(|base| *base <= stable)?;
     let is_missing = |offset: &Offset| {
         view.lookup(log.records[usize::from(*offset)].epoch, *offset).is_none_or(|id| !view.segment(id).has(*offset))

@@ -349,7 +349,7 @@ impl Writer<'_> {
             highest_remote_offset: Some(i64::from(log.uploaded) - 1),
             segments: Some(log.segments.iter().map(|segment| segment.base.into()).collect()),
             epochs: Some(log.epochs.entries().map(|(epoch, start)| EpochStart(epoch.into(), start.into())).collect()),
-            open_transactions: Some(log.open.iter().map(|first| (PRODUCER.into(), (*first).into())).collect()),
+            open_transactions: Some(log.open().iter().map(|first| (PRODUCER.into(), (*first).into())).collect()),
             remote_segments: log.is_tiered.then(|| remote.collect()),
             // The model has neither sequence numbers nor Kafka's cached last stable offset.
             producers: None,

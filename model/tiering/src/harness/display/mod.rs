@@ -100,7 +100,7 @@ pub(super) fn state(cluster: &Cluster, formatter: &mut fmt::Formatter<'_>) -> fm
             log.end(),
             epochs(&log.epochs)
         )?;
-        log.open.iter().try_for_each(|first| write!(formatter, ", transaction open since {first}"))?;
+        log.open().iter().try_for_each(|first| write!(formatter, ", transaction open since {first}"))?;
         writeln!(formatter)?;
     }
     writeln!(formatter, "tiering: {}", tiering(cluster))?;
@@ -131,7 +131,7 @@ fn add_replica(scene: &mut Scene, walk: &Walk<Tiering>, cluster: &Cluster, id: B
     let (row, log, lag) = (scene.add_row(broker(id)), &cluster.replica(id).log, cluster.remote.lag(id));
     row.fact("role", role(cluster, id)).fact("epoch cache", epochs(&log.epochs));
     row.fact_if(log.uploaded > 0, "believed uploaded", offsets(0, log.uploaded.max(1)));
-    row.fact_if(log.open.is_some(), "open transaction", format!("since offset {}", log.open.unwrap_or(0)));
+    row.fact_if(log.open().is_some(), "open transaction", format!("since offset {}", log.open().unwrap_or(0)));
     let aborts: Vec<_> = log.aborts.iter().map(|abort| offsets(abort.first, abort.marker + 1)).collect();
     row.fact_if(!aborts.is_empty(), "abort index", aborts.join(", "));
     row.fact_if(lag > 0, "unread metadata records", lag);
@@ -161,7 +161,7 @@ pub(super) fn scene(setting: &Setting, walk: &Walk<Tiering>) -> Scene {
         row.fact_if(late.is_some(), "in flight", late.map_or("", |late| state_name(late.state)));
         row.input_if(setting.bounds.retention_size.is_some(), "size", stored.size());
         row.input_if(cluster.history.is_expired(&stored.records), "retention.ms", "passed");
-        let snapshot = stored.snapshot.map(|first| format!("transaction open since offset {first}"));
+        let snapshot = stored.snapshot.open().map(|first| format!("transaction open since offset {first}"));
         row.input_if(snapshot.is_some(), "producer snapshot", snapshot.unwrap_or_default());
         row.removal = Some("deleted");
         if state != State::DeleteFinished {

@@ -183,7 +183,7 @@ fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> 
         ),
     );
     note(
-        labels.has(Label::SnapshotHasTransaction) && log.open.is_none(),
+        labels.has(Label::SnapshotHasTransaction) && log.open().is_none(),
         format!("the snapshot has an open transaction, but {who} drops it"),
     );
     note(
