@@ -10,7 +10,7 @@ use fencepost_run::{Outputs, interruption_flag, lock_folder_of, with_checksum, w
 
 use super::output::{cannot_write, color, fail, print, print_standard_error, refuse_text};
 use crate::assessment::{Assessment, some_ids};
-use crate::replay::expectations::{Expectations, TargetRecord};
+use crate::replay::expectations::{Entry, Expectations, TargetRecord};
 use crate::report::terminal::Style;
 use crate::report::{json, junit, markdown, terminal};
 
@@ -116,15 +116,24 @@ fn update_list(path: &Path, assessment: &Assessment, notes: &mut Vec<String>) ->
     // The user or another run may have changed the file since this run started.
     let old = read_list(path, true).map_err(|error| format!("the list was not updated: {error}"))?;
     let (planned, all): (Vec<_>, Vec<_>) = (assessment.planned().collect(), assessment.run.results.iter().collect());
-    let updated = old.with_entries_for(&planned, assessment.is_filtered).with_pins_for(&all);
+    let required = if assessment.is_filtered {
+        old.clone()
+    } else {
+        old.without_entries_for(&assessment.faults().collect::<Vec<_>>(), &planned)
+    };
+    let updated = required.with_entries_for(&planned, assessment.is_filtered).with_pins_for(&all);
     let updated = updated.with_target(record_of_target(assessment), !assessment.is_filtered);
     updated.write().map_err(|error| format!("cannot write {error}"))?;
-    for entry in old.entries_removed_by(&updated) {
-        let link = entry.link.as_ref().map_or_default(|link| format!(" ({link})"));
-        notes.push(format!(
-            "Removed from the list, because it no longer fails in that way: {}. Its reason was: {}{link}",
-            entry.trace, entry.reason
-        ));
+    let removals = [
+        ("it records a bug, and no target has to pass it", old.entries_removed_by(&required)),
+        ("it no longer fails in that way", required.entries_removed_by(&updated)),
+    ];
+    for (cause, entries) in removals {
+        for entry in entries {
+            let link = entry.link.as_ref().map_or_default(|link| format!(" ({link})"));
+            let Entry { trace, reason, .. } = entry;
+            notes.push(format!("Removed from the list, because {cause}: {trace}. Its reason was: {reason}{link}"));
+        }
     }
     let ids = all.iter().map(|result| &result.id);
     let unpinned: Vec<_> = ids.filter(|id| old.requires(id) && !updated.requires(id)).collect();
@@ -153,7 +162,9 @@ fn run_with_list(
             Err(error) => assessment.errors.push(error),
         }
     }
-    let mut checked = list.check(&assessment.planned().collect::<Vec<_>>(), assessment.is_filtered);
+    let planned: Vec<_> = assessment.planned().collect();
+    let apart: Vec<_> = assessment.faults().collect();
+    let mut checked = list.check(&planned, &apart, assessment.is_filtered);
     let is_whole = !assessment.is_filtered && !assessment.is_incomplete();
     checked.stale.extend(list.check_target(&record_of_target(&assessment), is_whole));
     assessment.notes.extend(notes.into_iter().chain(checked.new_harms.clone()));

@@ -100,3 +100,15 @@ fn parallel_updates_keep_each_others_entries() {
     assert!(all > 1);
     assert_eq!([entries("&"), entries("&"), entries("&")], [all; 3]);
 }
+
+#[test]
+fn an_update_removes_the_entry_of_a_trace_that_no_target_has_to_pass() {
+    let sandbox = Sandbox::new();
+    let replay = "fencepost-conformance replay --expect list.yaml \
+                  --target \"python3 $CRATE/drivers/python/fencing_functions.py\"";
+    sandbox.write("list.yaml", &format!("- {{trace: {BUG}, step: '1', message: m, reason: We fence.}}\n"));
+    assert_contains(&sandbox.run(replay, 3), "no target has to pass it");
+    assert_contains(&sandbox.run(&format!("{replay} --update-expect"), 0), "Its reason was: We fence.");
+    assert!(!sandbox.read("list.yaml").contains("We fence."));
+    sandbox.run(replay, 0);
+}

@@ -34,7 +34,7 @@ fn list(text: &str) -> Expectations {
 }
 
 fn check(text: &str, results: &[TraceResult]) -> Checked {
-    list(text).check(&results.iter().collect::<Vec<_>>(), false)
+    list(text).check(&results.iter().collect::<Vec<_>>(), &[], false)
 }
 
 fn stale(text: &str, result: TraceResult) -> String {
@@ -79,7 +79,7 @@ fn an_entry_that_names_no_trace_is_stale() {
 #[test]
 fn an_entry_outside_a_filtered_run_is_ignored() {
     let results = [result("fencing/another", Verdict::Passed)];
-    let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), true);
+    let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), &[], true);
     assert_eq!(checked, Checked::default());
 }
 
@@ -122,7 +122,7 @@ fn an_updated_list_asks_for_the_reason_of_each_new_or_changed_entry() {
     assert_eq!(updated.entries().count(), 2);
     let changed = updated.index().get(&results[0].id).expect("it fails");
     assert_eq!(changed.step, "6");
-    let checked = updated.check(&results, false);
+    let checked = updated.check(&results, &[], false);
     assert_eq!(checked.listed.len(), 2);
     assert_eq!(checked.stale, ["late-commit", "new"].map(|id| format!("kafka.yaml: fencing/{id}: no reason is given")));
 }

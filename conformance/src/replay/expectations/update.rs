@@ -34,6 +34,26 @@ impl Expectations {
         list
     }
 
+    /// Removes the entries that match only traces of `apart`, which record a bug.
+    pub(crate) fn without_entries_for(&self, apart: &[&TraceResult], planned: &[&TraceResult]) -> Self {
+        let apart = Results::new(apart);
+        let planned = Results::new(planned);
+        let mut blocks = Vec::new();
+        for block in &self.blocks {
+            if let Some(Item::Entry(entry)) = &block.item
+                && !apart.matching(entry).is_empty()
+                && planned.matching(entry).is_empty()
+            {
+                blocks.extend(block.replaced_by(Vec::new()));
+            } else {
+                blocks.push(block.clone());
+            }
+        }
+        let mut list = Self { path: self.path.clone(), blocks };
+        list.inherit_reasons(self);
+        list
+    }
+
     /// The entries that replace this one. A wildcard that no longer fits all its traces becomes one entry per trace.
     fn replacements(&self, entry: &Entry, results: &Results<'_>) -> Vec<Entry> {
         let mut entries = Vec::new();
