@@ -11,6 +11,7 @@ A design is a model and a variant, such as consumer/2.2. A model alone stands fo
 """
 
 import argparse
+import functools
 import html
 import json
 import os
@@ -186,15 +187,22 @@ class Laws:
                 found = self.run("check", str(file), "--threads=1", *flags).returncode
                 yield "" if found == code else f"{self.design}: {file.name} {' '.join(flags)} exits with {found}"
 
+    def has_cause(self, cause: str) -> bool:
+        hunt = self.report("hunt", self.design, f"--until={cause}", "--more-events", "--effort=10")
+        return any(one["cause"] == cause for part in hunt.get("hunts", [hunt]) for one in part["verdicts"])
+
     def mutants(self) -> Iterator[str]:
         # A real mistake has no switch, so the mutant's own name must not be available as a cause.
         self.variables["FENCEPOST_KEEP_MUTANT"] = "1"
         names = self.run("variants", "--mutants", self.protocol.name).stdout
+        # A hunt of the design alone must confirm each known cause that a mutant is said to reach sooner.
+        has_cause = functools.cache(self.has_cause)
         for mutant in re.findall(r"(?m)^  (\S+)", names):
             hunt = self.hunted(f"{self.design}+{mutant}", f"--seed={self.dice.randrange(10**6)}")
             added = [one for one in hunt["verdicts"] if one["regression"]]
             named = [one for one in added if one["finding"] or one["known_limit"]]
             wrong = [one for one in named if one["as_expected"] or not one["reached_earlier"]]
+            wrong += [one for one in named if one not in wrong and not has_cause(one["cause"])]
             yield "\n".join(f"{one['configuration']}, {one['name']}, {one['path']}: {one['cause']}" for one in wrong)
 
 

@@ -19,7 +19,7 @@ def verdicts(model: str, engine: str, names: list[str]) -> list[dict[str, Any]]:
     """Checks the named configurations, or without names the default ones."""
     with tempfile.TemporaryDirectory() as folder:
         report = Path(folder, "report.json")
-        command = [model, "check", *names, "--format=summary", f"--engine={engine}", f"--report={report}"]
+        command = [model, "check", *names, "--format=summary", f"--engine={engine}", f"--json={report}"]
         run = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
         if run.returncode != 0 or not names:
             print(run.stdout)

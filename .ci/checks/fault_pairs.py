@@ -71,7 +71,7 @@ def result(args: argparse.Namespace, names: list[str], *options: str) -> str:
     states, causes, unfinished = 0, set(), ""
     for name in names:
         with tempfile.TemporaryDirectory() as folder:
-            command = [args.model, "check", name, *options, "--memory-limit=16000", f"--report={folder}/report.json"]
+            command = [args.model, "check", name, *options, "--memory-limit=16000", f"--json={folder}/report.json"]
             subprocess.run([*command, f"--time-limit={args.seconds}"], capture_output=True, check=False)
             summary, *violations = json.loads(Path(folder, "report.json").read_text())["verdicts"]
         if summary["found"] == "holds":

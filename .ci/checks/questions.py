@@ -185,7 +185,7 @@ def check(model: str, *arguments: str) -> list[Json]:
     """Returns the verdicts of one configuration, the summary first."""
     with tempfile.TemporaryDirectory() as folder:
         # A question without work or a fault exits with 2. So does an error, which fails the test below.
-        flags = ["--threads=1", "--format=table", f"--report={folder}/report.json"]
+        flags = ["--threads=1", "--format=table", f"--json={folder}/report.json"]
         run(model, "check", *arguments, *flags, codes=(0, 1, 2, 4))
         verdicts: list[Json] = json.loads(Path(folder, "report.json").read_text())["verdicts"]
     if not verdicts or verdicts[0]["found"] not in ("holds", {"cut": "states"}):

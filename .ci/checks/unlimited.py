@@ -56,7 +56,7 @@ def search(model: str, kinds: Kinds) -> str:
     question = ":".join([BOUNDS, *(KINDS[kind] for kind in kinds)])
     with tempfile.TemporaryDirectory() as folder:
         report = Path(folder, "report.json")
-        options = ["--engine=lean", "--threads=1", f"--state-limit={MOST_STATES}", f"--report={report}"]
+        options = ["--engine=lean", "--threads=1", f"--state-limit={MOST_STATES}", f"--json={report}"]
         done = subprocess.run([model, "check", question, *options], capture_output=True, text=True, check=False)
         summary, *violations = json.loads(report.read_text())["verdicts"]
     if summary["found"] not in ("holds", {"cut": "states"}):

@@ -94,7 +94,7 @@ def question_file(old: Path) -> None:
 
 def passes(old: Path, file: Path) -> bool:
     """Checks a question. Exit code 2 can mean that a key had no effect, but a refused file leaves no verdicts."""
-    output = run(old, MODEL, "check", f"--config={file}", "--report=question.json", codes=(0, 1, 2))
+    output = run(old, MODEL, "check", f"--config={file}", "--json=question.json", codes=(0, 1, 2))
     report = json.loads((old / "question.json").read_text())
     if not report.get("verdicts"):
         sys.exit(f"{file} was refused: {report}{output}")

@@ -44,11 +44,11 @@ def require_keys(sample: str | Path, report: Path) -> None:
 def hunts(old: Path, model: Path) -> None:
     finding = "late-commit-after-second-revocation"
     # With two members, the hunt can exhaust every fault that it meets, and its list of sampled faults is then empty.
-    options = ["--set=members=3", "--no-stored-paths", "--threads=1", f"--until={finding}", "--report=hunt.json"]
+    options = ["--set=members=3", "--no-stored-paths", "--threads=1", f"--until={finding}", "--json=hunt.json"]
     run(old, model, "hunt", "fencing/kafka-4.4", *options, codes=(1,))
     require_keys("hunt.json", old / "hunt.json")
     # A saved hunt must fail until its cause is fixed.
-    run(old, model, "check", f"--config={SAMPLES}/hunt/{finding}.yaml", "--report=saved.json", codes=(1,))
+    run(old, model, "check", f"--config={SAMPLES}/hunt/{finding}.yaml", "--json=saved.json", codes=(1,))
     if "S3" not in [verdict["property"] for verdict in json.loads((old / "saved.json").read_text())["verdicts"]]:
         sys.exit("the saved hunt no longer violates no-zombie-commit")
 
@@ -86,7 +86,7 @@ def findings_json(old: Path, model: Path) -> None:
 def reports_with_checksums(old: Path, model: Path, conformance: Path) -> None:
     """A run replaces a released report, but not one that the user has edited."""
     commands: dict[str, list[str | Path]] = {
-        "check": [model, "check", f"--config={CHECKSUMS}/questions/tiering-kafka.yaml", "--report=check.json"],
+        "check": [model, "check", f"--config={CHECKSUMS}/questions/tiering-kafka.yaml", "--json=check.json"],
         "replay": [conformance, "replay", CHECKSUMS / "trace.yaml", "--json=replay.json"],
     }
     folder = Path(shutil.copytree(CHECKSUMS / "reports", old / "reports"))

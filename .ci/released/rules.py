@@ -41,7 +41,7 @@ def ask(program: Path, questions: list[str], state_limit: int | None = STATE_LIM
         folder = Path(name)
         for number, question in enumerate(questions):
             (folder / f"{number}.yaml").write_text(f"configuration: {json.dumps(question)}\n")
-        options = ["--config=.", "--report=report.json", "--engine=fencepost", "--format=table"]
+        options = ["--config=.", "--json=report.json", "--engine=fencepost", "--format=table"]
         options += [f"--state-limit={state_limit}"] if state_limit else []
         # Exit code 2 can mean that a question has no work and no fault. A refused question leaves no verdicts.
         output = run(folder, program, "check", *options, codes=(0, 1, 2, 4))

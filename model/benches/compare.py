@@ -185,7 +185,7 @@ def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
         sys.exit(f"{' '.join(command)} failed:\n{text[-2000:]}")
     if stored := re.search(r"(\d+) states, stored", text):
         states = int(stored[1])
-    elif "--report=report.json" not in command:
+    elif "--json=report.json" not in command:
         states = 0
     else:
         verdicts = json.loads((folder / "report.json").read_text())["verdicts"]
@@ -194,7 +194,7 @@ def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
 
 
 def check(program: Path, *arguments: str, threads: int = 1) -> Command:
-    return [str(program.resolve()), "check", f"--threads={threads}", "--report=report.json", *arguments]
+    return [str(program.resolve()), "check", f"--threads={threads}", "--json=report.json", *arguments]
 
 
 def first_violation(command: Command, folder: Path, most: float) -> float:

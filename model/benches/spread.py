@@ -50,7 +50,7 @@ def hosts(directory):
 
 def commands(binary, configuration, way, directory):
     """What is started at once, and where each says what it counted."""
-    report = lambda number: ["--report", f"{directory}/{number}"]
+    report = lambda number: ["--json", f"{directory}/{number}"]
     check = [binary, "check", configuration]
     if "thread" in way:
         return [[*check, "--engine", "stateright", "--threads", way.split()[-2], *report(0)]]

@@ -93,7 +93,7 @@ def tlc(configuration):
 
 def ours(configuration):
     with tempfile.TemporaryDirectory() as scratch:
-        text, code, user, peak = run([str(BINARY), "check", "--threads=1", "--report=r.json", configuration], scratch)
+        text, code, user, peak = run([str(BINARY), "check", "--threads=1", "--json=r.json", configuration], scratch)
         if code > 1:
             raise SystemExit(f"fencepost-model did not exhaust {configuration}:\n{text}")
         counted = json.loads(pathlib.Path(scratch, "r.json").read_text())["verdicts"][0]

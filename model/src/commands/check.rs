@@ -128,8 +128,8 @@ pub(super) struct Arguments {
     #[arg(long, help_heading = "Advanced", hide_short_help = true)]
     exact: bool,
     /// Write the report as JSON to this file
-    #[arg(long = "json", alias = "report", value_name = "FILE", help_heading = "Reports")]
-    report: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
+    json: Option<PathBuf>,
     /// Record the results in the matrix as the expected verdicts
     #[arg(long, help_heading = "Advanced", hide_short_help = true)]
     bless: bool,
@@ -173,7 +173,7 @@ impl Arguments {
             directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
         let questions = self.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let mut outputs = Outputs::reading(questions.chain(self.hosts.clone()).chain(matrices));
-        let reports = Reports::claim([&self.report, &self.junit, &self.markdown].map(Option::as_deref), &mut outputs)?;
+        let reports = Reports::claim([&self.json, &self.junit, &self.markdown].map(Option::as_deref), &mut outputs)?;
         let check = |plan| self.check(plan, start, directory.as_deref(), &reports, registry);
         let outcome = self.request(registry).plan().and_then(check);
         let outcome = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;

@@ -96,8 +96,8 @@ pub(super) struct Arguments {
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     export: Option<PathBuf>,
     /// Write the report as JSON to this file
-    #[arg(long = "json", alias = "report", value_name = "FILE", help_heading = "Reports")]
-    report: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", help_heading = "Reports")]
+    json: Option<PathBuf>,
     /// Write a report for test dashboards to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     junit: Option<PathBuf>,
@@ -152,7 +152,7 @@ impl Arguments {
         let start = Instant::now();
         let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one)).collect();
         self.files.extend(files.into_iter().map(PathBuf::from));
-        let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
+        let paths = [&self.json, &self.junit, &self.markdown].map(Option::as_deref);
         let files = self.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let reports = Reports::claim(paths, &mut Outputs::reading(files))?;
         let Some(path) = &self.against else { return self.report(start, registry, &reports) };

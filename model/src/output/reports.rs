@@ -19,8 +19,8 @@ use crate::report::{Found, Report};
 use crate::request::limits::CUT_SHORT;
 use crate::terminal::{print, warn};
 
-/// The flags of the three reports, and an alias of the first.
-const FLAGS: [&str; 4] = ["--report", "--junit", "--markdown", "--json"];
+/// The flags of the three reports.
+const FLAGS: [&str; 3] = ["--json", "--junit", "--markdown"];
 
 /// One result in the three formats.
 #[derive(Clone)]
@@ -92,7 +92,7 @@ impl Reports {
     pub(crate) fn replace_earlier(message: &str) {
         let mut reports = Self::default();
         for (flag, path) in earlier_reports(&std::env::args_os().collect::<Vec<_>>(), &FLAGS) {
-            reports.paths[flag % 3] = Some(path);
+            reports.paths[flag] = Some(path);
         }
         reports.fail(message, CliError::Usage("").exit_code());
     }

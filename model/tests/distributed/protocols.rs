@@ -25,7 +25,7 @@ fn release_program() -> Option<OsString> {
 
 fn start(names: &[&str], flags: &[&str], report: &Path) -> Running {
     let mut command = Command::new(release_program().unwrap_or(env!("CARGO_BIN_EXE_fencepost-model").into()));
-    Running::of(command.arg("check").args(names).args(flags).arg("--report").arg(report))
+    Running::of(command.arg("check").args(names).args(flags).arg("--json").arg(report))
 }
 
 /// The parts of each verdict that must not depend on the workers.

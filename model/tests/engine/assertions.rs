@@ -17,7 +17,7 @@ fn a_check_reports_the_shortest_steps() {
     WRONG_DESK.set(Rule::Naive);
     for name in ["toy/careless/one-ask", "toy/careless/walks"] {
         let folder = Folder::new();
-        let report = format!("--report={}", folder.0.path().join("r.json").display());
+        let report = format!("--json={}", folder.0.path().join("r.json").display());
         let cli = Program::try_parse_from(["toy", "check", name, &report]).expect("a command");
         assert_eq!(run(cli, &registry()).expect("it runs"), 4, "{name}");
         let failed = folder.report()["verdicts"][0]["failed_assertion"].take();

@@ -115,7 +115,7 @@ fn counts_and_paths_depend_on_neither_the_engine_nor_the_threads() {
     let folder = Folder::new();
     let verdicts = |flags: &str| -> Vec<[Value; 3]> {
         // This configuration has enough states at each depth for the search to split them between threads.
-        let (code, text) = folder.run(&format!("check consumer/kip-320/clean-elections --report r.json {flags}"));
+        let (code, text) = folder.run(&format!("check consumer/kip-320/clean-elections --json r.json {flags}"));
         assert_eq!(code, 0, "{text}");
         let report = folder.report();
         let verdicts = report["verdicts"].as_array().expect("verdicts").iter();
@@ -139,8 +139,7 @@ fn the_lean_engine_keeps_the_metadata_that_a_mutant_reads() {
 fn the_lean_engine_finds_the_same_counterexamples_in_fewer_states() {
     let folder = Folder::new();
     let verdicts = |engine: &str| {
-        let (code, text) =
-            folder.run(&format!("check proposal-taken-back:unfences=1 --report r.json --engine {engine}"));
+        let (code, text) = folder.run(&format!("check proposal-taken-back:unfences=1 --json r.json --engine {engine}"));
         assert_eq!(code, 1, "{text}");
         let report = folder.report();
         let paths = report["verdicts"].as_array().expect("verdicts").iter().map(|verdict| verdict["path"].clone());
@@ -158,7 +157,7 @@ fn a_large_search_moves_to_the_symbolic_engine_and_keeps_its_count() {
     let folder = Folder::new();
     let summary = |flags: &str| {
         let name = "replication/fixed/two-failures:min_isr=2:writes=1:fences=1:unfences=1";
-        let (code, text) = folder.run(&format!("check {name} --report r.json {flags}"));
+        let (code, text) = folder.run(&format!("check {name} --json r.json {flags}"));
         assert_eq!(code, 0, "{text}");
         ["engine", "unique", "generated", "exercised"].map(|key| folder.report()["verdicts"][0][key].clone())
     };

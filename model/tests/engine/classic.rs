@@ -21,7 +21,7 @@ fn a_matrix_from_before_the_model_gets_its_rows() {
 fn a_static_cooperative_member_that_misses_a_rebalance_is_a_finding() {
     let check = "check classic/fixed/cooperative --set statics=a --set rebalances=1 --set joins=2 --set commits=0";
     let folder = Folder::new();
-    expect(&folder, &format!("{check} --report r.json"), 1, &["no-zombie-commit"]);
+    expect(&folder, &format!("{check} --json r.json"), 1, &["no-zombie-commit"]);
     assert_eq!(folder.report()["verdicts"][1]["finding"], "static-member-misses-a-rebalance");
     expect(&folder, &format!("{check} --rule gap_loses_partitions=true"), 0, &[]);
     expect(&folder, &format!("{check} --set cooperative=false"), 0, &[]);

@@ -125,7 +125,7 @@ fn workers_do_not_skip_a_sampled_configuration() {
     let report = format!("{matrix}/report.json");
     assert_eq!(code(&["check", "--all", "--bless", "--matrix", matrix]).0, 0);
     for names in [&["toy/careless/walks"][..], &["toy/careless/walks", "toy/polite/one-ask"]] {
-        assert_eq!(code(&[&["check", "--workers", "1", "--matrix", matrix, "--report", &report], names].concat()).0, 0);
+        assert_eq!(code(&[&["check", "--workers", "1", "--matrix", matrix, "--json", &report], names].concat()).0, 0);
         let json = std::fs::read_to_string(&report).expect("a report");
         assert!(names.iter().all(|name| json.contains(&format!("\"configuration\": \"{name}\""))), "{json}");
     }

@@ -6,7 +6,7 @@ use crate::answers::words;
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
-const HUNT: &str = "--effort 1 --threads 1 --fail-on new --report r.json --junit j --markdown m";
+const HUNT: &str = "--effort 1 --threads 1 --fail-on new --json r.json --junit j --markdown m";
 
 #[test]
 fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {

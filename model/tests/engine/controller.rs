@@ -6,7 +6,7 @@ use crate::questions::expect;
 #[test]
 fn a_rule_removes_only_its_own_finding() {
     let folder = Folder::new();
-    let check = "check controller/4.4/general --set down=A,B,C --set settings=1 --set switches=1 --report r.json";
+    let check = "check controller/4.4/general --set down=A,B,C --set settings=1 --set switches=1 --json r.json";
     let findings = |rules: &str| {
         expect(&folder, &format!("{check} {rules}"), 1, &["leader-elected"]);
         let report = folder.report();
@@ -33,7 +33,7 @@ fn a_finding_with_a_longer_path_needs_its_own_rule() {
             "offline-replica-joins",
         ),
     ] {
-        let check = format!("check controller/fixed/general:brokers=2:min_isr=1:{bounds} --report r.json");
+        let check = format!("check controller/fixed/general:brokers=2:min_isr=1:{bounds} --json r.json");
         // Some of the other rules take effect only without this one.
         let (_, text) = folder.run(&check);
         assert!(text.contains("No violation in all"), "{text}");

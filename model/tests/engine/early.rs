@@ -18,7 +18,7 @@ const SMALL: &str = "fencing/kafka-4.4/rebalance-timer";
 /// Without fencing, a zombie commit takes 11 steps (`docs/protocols/fencing.md` 8). These bounds have billions of
 /// states.
 const HUGE: &str = "fencing/no-fencing/two-members-two-targets:members=3:commits=3";
-const REPORTS: &str = "--report r.json --junit j --markdown m";
+const REPORTS: &str = "--json r.json --junit j --markdown m";
 
 fn zombie_commit(folder: &Folder) -> Value {
     let report = folder.report();
@@ -51,7 +51,7 @@ fn a_limit_keeps_the_violations_of_every_search() {
         let folder = Folder::new();
         expect(
             &folder,
-            &format!("check {small} {search} --state-limit {limit} --format table --report r.json"),
+            &format!("check {small} {search} --state-limit {limit} --format table --json r.json"),
             4,
             &["found: "],
         );
@@ -63,7 +63,7 @@ fn a_limit_keeps_the_violations_of_every_search() {
 fn every_search_that_is_cut_short_says_which_depth_it_completed() {
     let (folder, question) = (Folder::new(), "replication/4.4/starter-2:fences=0:chosen=2 --state-limit 1000");
     for engine in ["fencepost", "symbolic", "lean"] {
-        expect(&folder, &format!("check {question} --engine {engine} --report r.json"), 4, &["complete up to depth"]);
+        expect(&folder, &format!("check {question} --engine {engine} --json r.json"), 4, &["complete up to depth"]);
         assert!(folder.report()["verdicts"][0]["complete_depth"].as_u64() > Some(3), "{engine}");
     }
     expect(&folder, &format!("check {question} --engine stateright"), 4, &["completes no depth"]);
@@ -107,7 +107,7 @@ fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
     let huge = HUGE.replace("no-fencing", "kafka-4.2");
     for engine in ["symbolic", "auto"] {
         let folder = Folder::new();
-        let check = format!("check {huge} --engine {engine} --memory-limit 99 --format table --report r.json");
+        let check = format!("check {huge} --engine {engine} --memory-limit 99 --format table --json r.json");
         let text = expect(&folder, &check, 4, &["memory limit"]);
         assert_eq!(text.matches("found: owner-commit-accepted").count(), 1, "{text}");
         let report = folder.report();
@@ -143,8 +143,7 @@ fn a_limit_keeps_the_violation_of_a_walk_and_says_that_it_may_not_be_the_shortes
 
 #[test]
 fn walks_change_nothing_in_the_result_of_a_finished_search() {
-    let check =
-        "check controller/kafka-4.4/general:brokers=3:writes=1:stops=3:switches=1 --format table --report r.json";
+    let check = "check controller/kafka-4.4/general:brokers=3:writes=1:stops=3:switches=1 --format table --json r.json";
     let result = |flags: &str| {
         let folder = Folder::new();
         let text = expect(&folder, &format!("{check} {flags}"), 1, &[]);
@@ -191,7 +190,7 @@ fn a_rejected_command_line_replaces_reports_and_nothing_else() {
     fs::write(folder.0.path().join("notes"), "## Model checking\n").expect("written");
     expect(&folder, "check --help --markdown m", 0, &[]);
     assert!(read(&folder, "m").contains("passed"));
-    expect(&folder, "check --time-limit 5m --markdown=m --report r.json --junit notes", 2, &[]);
+    expect(&folder, "check --time-limit 5m --markdown=m --json r.json --junit notes", 2, &[]);
     assert!(read(&folder, "m").starts_with("## Model check: FAILED") && read(&folder, "m").contains("5m"));
     assert_eq!(folder.report()["exit_code"], 2);
     assert_eq!(read(&folder, "notes"), "## Model checking\n");

@@ -14,7 +14,7 @@ pub(crate) fn entry(folder: &Folder, cause: &str) -> Value {
 /// The violations of the hunted design itself, as JSON.
 fn violations(hunt: &str, code: i32, parts: &[&str]) -> String {
     let folder = Folder::new();
-    expect(&folder, &format!("{hunt} --report r.json"), code, parts);
+    expect(&folder, &format!("{hunt} --json r.json"), code, parts);
     let report = folder.report();
     let all = report["verdicts"].as_array().expect("a list").iter();
     all.flat_map(|one| ["configuration", "cause", "known_limit"].map(|key| one[key].to_string())).collect()
@@ -30,7 +30,7 @@ pub(crate) fn hunt_briefly(folder: &Folder, arguments: &str) -> String {
 #[test]
 fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let folder = Folder::new();
-    let flags = "--no-stored-paths --time-limit 600 --report r.json --junit j --markdown m --save saved";
+    let flags = "--no-stored-paths --time-limit 600 --json r.json --junit j --markdown m --save saved";
     let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
     let text = expect(&folder, &hunt, 1, &["without the mutant revoked-at-once", "Not covered"]);
     // Besides the entry of the result, the cause is printed as soon as it is found.
@@ -52,7 +52,7 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
 fn a_changed_rule_is_the_cause_and_a_pinned_key_keeps_its_value() {
     let folder = Folder::new();
     let hunt = "hunt fencing/4.4 --rule commit_check=none --set commits=2 --until rule-commit_check --time-limit 600";
-    expect(&folder, &format!("{hunt} --report r.json"), 1, &["--rule commit_check=assignment-epoch"]);
+    expect(&folder, &format!("{hunt} --json r.json"), 1, &["--rule commit_check=assignment-epoch"]);
     let found = entry(&folder, "rule-commit_check");
     assert!(found["new"] == true && found["configuration"].as_str().expect("text").contains("commits=2"), "{found}");
 }
@@ -61,7 +61,7 @@ fn a_changed_rule_is_the_cause_and_a_pinned_key_keeps_its_value() {
 fn a_stated_violation_of_kafka_is_not_new() {
     let (folder, cause) = (Folder::new(), "limit-the-consumer-keeps-its-position-when");
     let hunt = format!("hunt consumer/4.4 --set recreations=1 --set unclean=0 --until {cause} --time-limit 600");
-    expect(&folder, &format!("{hunt} --report r.json"), 1, &["Known limit: The consumer keeps", "topic=topic-id"]);
+    expect(&folder, &format!("{hunt} --json r.json"), 1, &["Known limit: The consumer keeps", "topic=topic-id"]);
     assert_eq!(entry(&folder, cause)["new"], false);
 }
 
@@ -103,7 +103,7 @@ fn a_hunt_starts_with_the_smallest_size_that_its_pins_allow() {
     let folder = Folder::new();
     let mutant = "full-truncation-keeps-high-watermark";
     let hunt = format!("hunt gaps/fixed+{mutant} --set min.insync.replicas=2 --until {mutant} --time-limit 600");
-    expect(&folder, &format!("{hunt} --no-stored-paths --report r.json"), 1, &[]);
+    expect(&folder, &format!("{hunt} --no-stored-paths --json r.json"), 1, &[]);
     let coverage = folder.report()["coverage"].take();
     let exhausted = coverage["exhausted"].as_object().expect("a map");
     assert!(!exhausted.is_empty() && exhausted.keys().all(|name| !name.contains("brokers=")), "{coverage}");
@@ -131,7 +131,7 @@ fn a_hunt_names_the_cause_of_bad_input() {
 fn check_names_a_finding_only_if_its_fix_removes_the_violation() {
     let folder = Folder::new();
     let causes = |name: &str, key: &str| -> Vec<Value> {
-        expect(&folder, &format!("check {name} --report r.json"), 1, &[]);
+        expect(&folder, &format!("check {name} --json r.json"), 1, &[]);
         let mut causes: Vec<_> =
             folder.report()["verdicts"].as_array().expect("a list")[1..].iter().map(|one| one[key].clone()).collect();
         causes.dedup();
@@ -215,7 +215,7 @@ fn a_third_broker_does_not_hide_a_regression() {
 #[test]
 fn an_entry_lists_the_other_properties_of_its_cause() {
     let folder = Folder::new();
-    expect(&folder, "hunt replication/kafka-4.4 --effort 1 --until committed-not-truncated --report r.json", 1, &[]);
+    expect(&folder, "hunt replication/kafka-4.4 --effort 1 --until committed-not-truncated --json r.json", 1, &[]);
     assert!(folder.report()["verdicts"].to_string().contains("committed-not-truncated"));
 }
 
@@ -248,7 +248,7 @@ fn a_truncation_needs_no_unclean_election() {
 fn an_entry_lists_no_property_of_another_cause() {
     for (flags, is_listed) in [("--set unclean=0 --set start.epoch=0", false), ("", true)] {
         let folder = Folder::new();
-        let text = expect(&folder, &format!("hunt consumer/2.2.0 {flags} --effort 1 --report r.json"), 1, &[]);
+        let text = expect(&folder, &format!("hunt consumer/2.2.0 {flags} --effort 1 --json r.json"), 1, &[]);
         let report = folder.report();
         let entries = report["verdicts"].as_array().expect("a list").iter();
         let mut skipping = entries.filter(|entry| entry["properties"].to_string().contains("no-record-skipped"));

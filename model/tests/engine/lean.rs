@@ -10,7 +10,7 @@ const TWO: &str = "general:brokers=2:replicas=2:min_isr=1";
 /// The summary, and the property and path of each violation.
 fn verdicts(question: &str, code: i32) -> (Value, Vec<[Value; 2]>) {
     let folder = Folder::new();
-    expect(&folder, &format!("check {question} --report r.json"), code, &[]);
+    expect(&folder, &format!("check {question} --json r.json"), code, &[]);
     let report = folder.report();
     let (summary, violations) = report["verdicts"].as_array().and_then(|all| all.split_first()).expect("verdicts");
     (summary.clone(), violations.iter().map(|one| [one["property"].clone(), one["path"].clone()]).collect())
@@ -46,7 +46,7 @@ fn every_budget_of_a_fault_can_be_any() {
         "settings=1:resends=any",
     ] {
         let folder = Folder::new();
-        folder.run(&format!("check controller/fixed/{TWO}:{bounds} --report r.json"));
+        folder.run(&format!("check controller/fixed/{TWO}:{bounds} --json r.json"));
         let summary = &folder.report()["verdicts"][0];
         assert_eq!([&summary["found"], &summary["engine"]], ["holds", "lean"], "{bounds}");
         let key = bounds.rsplit(':').next().and_then(|last| last.strip_suffix("=any")).expect("a key");

@@ -115,7 +115,7 @@ fn it_has_none_of_the_built_in_keys_releases_and_findings() {
 fn its_check_has_neither_the_built_in_matrix_nor_a_built_in_cause() {
     for registry in registries() {
         let folder = Folder::new();
-        let report = format!("--report={}", folder.0.path().join("r.json").display());
+        let report = format!("--json={}", folder.0.path().join("r.json").display());
         let check = Program::try_parse_from(["own", "check", name(), &report]).expect("a command");
         run(check, &registry).expect("it runs");
         let report = folder.report();

@@ -89,7 +89,7 @@ fn every_help_example_runs() {
 #[test]
 fn a_closed_pipe_changes_neither_the_exit_code_nor_the_report() {
     let folder = Folder::new();
-    let stale = format!("check {SMALL} --matrix none --report r.json");
+    let stale = format!("check {SMALL} --matrix none --json r.json");
     for (arguments, expected) in [(stale.as_str(), 3), ("export --check --directory none", 1), ("completions bash", 0)]
     {
         let (_, writer) = std::io::pipe().expect("a pipe");
@@ -103,7 +103,7 @@ fn a_closed_pipe_changes_neither_the_exit_code_nor_the_report() {
 fn a_property_that_is_not_exercised_is_not_said_to_hold() {
     // No member commits an offset in this configuration, so it never exercises the property about commits (id S3).
     let folder = Folder::new();
-    let (code, text) = folder.run(&format!("check {SMALL} --format table --report r.json"));
+    let (code, text) = folder.run(&format!("check {SMALL} --format table --json r.json"));
     assert!(code == 0 && text.contains("not exercised"), "{text}");
     assert!(folder.report()["verdicts"][0]["not_exercised"].as_array().expect("a list").contains(&"S3".into()));
     let (code, text) = folder.run(&format!("show {SMALL} --violates S3"));
@@ -114,7 +114,7 @@ fn a_property_that_is_not_exercised_is_not_said_to_hold() {
 fn output_paths_are_checked_before_the_search() {
     let folder = Folder::new();
     for (arguments, cause) in [
-        ("check --report /dev/null/r.json", "/dev/null/r.json"),
+        ("check --json /dev/null/r.json", "/dev/null/r.json"),
         ("check --bless", "--matrix"),
         ("check --bless --matrix /dev/null/m", "/dev/null/m"),
         ("export", "--directory"),
@@ -138,7 +138,7 @@ fn export_writes_to_the_checkout_that_contains_the_working_directory() {
 #[test]
 fn a_report_can_go_to_redirected_standard_output() {
     let folder = Folder::new();
-    assert_eq!(folder.run(&format!("check {SMALL} --report /dev/stdout > out")).0, 0);
+    assert_eq!(folder.run(&format!("check {SMALL} --json /dev/stdout > out")).0, 0);
     let text = fs::read_to_string(folder.0.path().join("out")).expect("a file");
     assert!(text.contains("All as expected") && text.contains("\"blessed\""), "{text}");
 }
@@ -146,7 +146,7 @@ fn a_report_can_go_to_redirected_standard_output() {
 #[test]
 #[cfg(target_os = "linux")]
 fn a_failed_write_is_an_error() {
-    for output in ["--report /dev/full", "> /dev/full"] {
+    for output in ["--json /dev/full", "> /dev/full"] {
         assert_eq!(Folder::new().run(&format!("check {SMALL} {output}")).0, 2, "{output}");
     }
 }
@@ -155,7 +155,7 @@ fn a_failed_write_is_an_error() {
 fn exit_code_after(signals: &[&str], wrapper: &str) -> Value {
     let folder = Folder::new();
     assert!(folder.shell("mkfifo fencing.yaml").status().expect("it starts").success());
-    let line = format!("{wrapper} fencepost-model check {SMALL} --matrix . --report r.json > out 2>&1");
+    let line = format!("{wrapper} fencepost-model check {SMALL} --matrix . --json r.json > out 2>&1");
     let mut child = folder.shell(&line).spawn().expect("it starts");
     let mut matrix = fs::File::create(folder.0.path().join("fencing.yaml")).expect("the program opens the pipe");
     let script: Vec<_> = signals.iter().map(|signal| format!("kill -{signal} {}", child.id())).collect();

@@ -59,20 +59,17 @@ fn a_bound_for_a_broker_that_does_not_exist_is_refused() {
 #[test]
 fn changed_bounds_give_the_states_of_the_registered_configuration_that_has_them() {
     let folder = Folder::new();
-    expect(&folder, &format!("check {FIXED}-no-policy --report r.json"), 0, &[]);
+    expect(&folder, &format!("check {FIXED}-no-policy --json r.json"), 0, &[]);
     let registered = folder.report()["unique"].clone();
     expect(&folder, &format!("check {FIXED}-no-policy --print-config > c.yaml"), 0, &[]);
     let file = read(&folder, "c.yaml").replace(&format!("{FIXED}-no-policy"), BUGGY);
-    fs::write(
-        folder.0.path().join("c.yaml"),
-        file + "  untested: [classic_seek, confirmation, keeps_early_epoch, topic]\n",
-    )
-    .expect("written");
+    fs::write(folder.0.path().join("c.yaml"), file + "  untested: [classic_seek, confirmation, topic]\n")
+        .expect("written");
     for flags in ["", "--workers 2"] {
         // The file has all rules of the fixed variant, so the configuration takes that variant's name.
         expect(
             &folder,
-            &format!("check --config c.yaml --format table --report r.json {flags}"),
+            &format!("check --config c.yaml --format table --json r.json {flags}"),
             0,
             &["lost-suffix:reset=none"],
         );
@@ -131,7 +128,7 @@ fn a_limit_reports_a_depth_that_hides_no_violation_and_suggests_walks() {
     for limit in [30, 100, 300] {
         expect(
             &folder,
-            &format!("check {BUGGY} --state-limit {limit} --report r.json --junit j"),
+            &format!("check {BUGGY} --state-limit {limit} --json r.json --junit j"),
             4,
             &["complete up to depth", "--walks"],
         );

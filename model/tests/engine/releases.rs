@@ -9,7 +9,7 @@ use crate::questions::{expect, read};
 #[test]
 fn a_release_has_its_bugs_and_a_variant_keeps_its_rules() {
     let folder = Folder::new();
-    let check = "check replication/3.2/wiped-replica --format table --report r.json --junit j --markdown m";
+    let check = "check replication/3.2/wiped-replica --format table --json r.json --junit j --markdown m";
     expect(&folder, check, 1, &["replication/3.2.0/wiped-replica", "KIP-903", "fixed in 3.5.0", "ZooKeeper"]);
     for report in ["r.json", "j", "m"] {
         assert!(read(&folder, report).contains("ZooKeeper"), "{report}");
@@ -40,7 +40,7 @@ fn a_name_keeps_its_release() {
 #[ignore = "runs in the regression run"]
 fn a_hunt_names_a_bug_that_kafka_fixed_later() {
     let folder = Folder::new();
-    let hunt = "hunt compaction/3.0.1 --until KAFKA-13194 --time-limit 600 --threads 1 --verbose --report r.json";
+    let hunt = "hunt compaction/3.0.1 --until KAFKA-13194 --time-limit 600 --threads 1 --verbose --json r.json";
     expect(&folder, hunt, 1, &["Kafka bug KAFKA-13194, fixed in 3.1.0", "protocol=1."]);
     let report = folder.report();
     let entries = report["verdicts"].as_array().expect("a list");
@@ -133,7 +133,7 @@ fn the_commit_check_that_requires_ownership_still_accepts_a_repeated_static_join
 #[test]
 fn a_row_that_a_release_leaves_unchanged_keeps_its_expectations() {
     let folder = Folder::new();
-    expect(&folder, "check 'fencing/4.2/*' --report r.json", 1, &["KAFKA-20634"]);
+    expect(&folder, "check 'fencing/4.2/*' --json r.json", 1, &["KAFKA-20634"]);
     let report: serde_json::Value = serde_json::from_str(&read(&folder, "r.json")).expect("JSON");
     let verdicts = report["verdicts"].as_array().expect("a list").iter();
     let row = verdicts.filter(|verdict| verdict["configuration"] == "fencing/kafka-4.2/two-members-two-targets");

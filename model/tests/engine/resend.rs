@@ -10,7 +10,7 @@ const CONTROLLER: &str = "controller/fixed/resent-proposal:stops=0";
 fn both_models_lose_a_record_only_with_a_resend_and_without_the_rule() {
     let folder = Folder::new();
     for name in [REPLICATION, CONTROLLER] {
-        expect(&folder, &format!("check {name} --report r.json"), 1, &[]);
+        expect(&folder, &format!("check {name} --json r.json"), 1, &[]);
         let report = folder.report();
         let verdicts = report["verdicts"].as_array().expect("a list");
         assert!(verdicts.iter().any(|verdict| verdict["finding"] == "resent-proposal"), "{report}");
@@ -72,7 +72,7 @@ fn the_rare_keys_keep_their_state_counts() {
             21320,
         ),
     ] {
-        folder.run(&format!("check replication/kafka-4.4/general:{keys} --engine fencepost --report r.json"));
+        folder.run(&format!("check replication/kafka-4.4/general:{keys} --engine fencepost --json r.json"));
         let report = folder.report();
         let run = &report["verdicts"][0];
         assert_eq!([&run["unique"], &run["generated"]], [unique, generated], "{keys}");

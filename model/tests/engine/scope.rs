@@ -20,7 +20,7 @@ fn every_report_names_a_condition_that_the_run_left() {
     let folder = Folder::new();
     let words = "after an unclean election";
     for flags in ["", "--format summary", "--engine stateright", "--workers 2"] {
-        let check = format!("check {UNCLEAN} --report r.json --junit j --markdown m {flags}");
+        let check = format!("check {UNCLEAN} --json r.json --junit j --markdown m {flags}");
         let text = expect(&folder, &check, 0, &[&format!("Not checked {words}")]);
         assert!(!text.contains("after a crash"), "{text}");
         assert!(read(&folder, "j").contains(words) && read(&folder, "m").contains(words));
@@ -91,7 +91,7 @@ fn the_stalled_high_watermark_is_found_beside_a_healthy_follower() {
 #[test]
 fn an_error_replaces_green_reports_and_no_report_replaces_another_file() {
     let folder = Folder::new();
-    let check = "check --config c.yaml --report r.json --junit j --markdown m";
+    let check = "check --config c.yaml --json r.json --junit j --markdown m";
     question(&folder, UNCLEAN, "");
     expect(&folder, check, 0, &[]);
     question(&folder, UNCLEAN, "set: {crashs: 1}");
@@ -125,7 +125,7 @@ fn limits_end_show_explore_and_a_long_walk() {
     for command in ["show", "explore"] {
         expect(&folder, &format!("{command} {large} --violates S3 --state-limit 100"), 4, &["state limit"]);
     }
-    expect(&folder, &format!("check {large} --walks 1 --depth 100000 --state-limit 5 --report r.json"), 4, &[]);
+    expect(&folder, &format!("check {large} --walks 1 --depth 100000 --state-limit 5 --json r.json"), 4, &[]);
     assert_eq!(folder.report()["unique"], 6);
 }
 
