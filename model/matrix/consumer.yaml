@@ -800,11 +800,11 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/restart-on-old-metadata
-  unique: 5514
-  generated: 17257
-  fails: {}
+  unique: 5799
+  generated: 18032
+  fails:
+    P5-calm: 12
   vacuous:
-  - P5-java
   - P5-CL
   - P5-range
   - P5-ALO
@@ -997,8 +997,8 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/epoch-cache/several-truncations-and-restart
-  unique: 1734766
-  generated: 7249637
+  unique: 1745975
+  generated: 7296080
   fails:
     P5-ALO: 11
     P5-told: 11
@@ -1010,9 +1010,10 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/history-kept/several-truncations-and-restart
-  unique: 3172447
-  generated: 13447557
-  fails: {}
+  unique: 3353990
+  generated: 14151450
+  fails:
+    P5-calm: 12
   vacuous:
   - P5-CL
   - P5-range
@@ -1020,10 +1021,11 @@ rows:
   - P5-once
   - P5-blocked
 - configuration: consumer/strict/several-truncations-and-restart
-  unique: 3223618
-  generated: 13639349
+  unique: 3409924
+  generated: 14361563
   fails:
     P5-ALO: 16
+    P5-calm: 12
   vacuous:
   - P5-CL
   - P5-range

@@ -371,8 +371,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/unclean-marker
-  unique: 606731
-  generated: 1731851
+  unique: 673023
+  generated: 1917928
   fails:
     T4: 19
     T5: 11
@@ -380,8 +380,8 @@ rows:
   vacuous:
   - T10
 - configuration: tiering/tier-checked/unclean-transaction
-  unique: 57614
-  generated: 137082
+  unique: 63514
+  generated: 151536
   fails:
     T7: 8
   vacuous:

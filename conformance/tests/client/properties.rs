@@ -113,7 +113,7 @@ fn a_restarted_client_with_stale_metadata_reports_a_false_truncation() {
 /// Kafka ignores a committed epoch that arrives before the first metadata. The fixed variant waits for a leader with
 /// that epoch or a later one.
 #[test]
-fn only_the_fixed_variant_rejects_metadata_older_than_the_committed_epoch() {
+fn only_a_client_that_keeps_an_early_epoch_rejects_metadata_older_than_the_committed_epoch() {
     let ops = [
         Op::Elect(1),
         Op::Append(1),
@@ -128,8 +128,9 @@ fn only_the_fixed_variant_rejects_metadata_older_than_the_committed_epoch() {
     ];
     let kafka = run(World::new(Rules::KIP_320, ResetPolicy::None, Elections::Clean), &ops);
     assert!(kafka.err().is_some_and(|found| found.contains("P5-calm")));
-    let strict = run(World::new(Rules::STRICT, ResetPolicy::None, Elections::Clean), &ops).expect("nothing is broken");
-    assert_eq!((strict.handed_out, strict.told), (1, 0));
+    let rules = Rules { keeps_early_epoch: true, ..Rules::STRICT };
+    let kept = run(World::new(rules, ResetPolicy::None, Elections::Clean), &ops).expect("nothing is broken");
+    assert_eq!((kept.handed_out, kept.told), (1, 0));
 }
 
 #[test]

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::design::{Design, Family};
+use fencepost_bugs::{Bug, Cost};
 use fencepost_engine::simulate::Random;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
@@ -128,6 +128,8 @@ fn flags_a_name_a_short_file_and_a_printed_file_ask_the_same() {
     for_each_model(|family, names, fixes| {
         let mut fixes = fixes.to_vec();
         fixes.retain(|fix| fix.as_past().is_none_or(|bug| bug.in_reference.is_none()));
+        // A rule that does harm cannot be applied by its finding's name.
+        fixes.retain(|fix| fix.fixed_rules().all(|(key, value)| Cost::forbidding(key, value).is_none()));
         for state in ["applied", "undone"] {
             let (name, fix) =
                 (format!("{}/{}/general", family.models[0], random.pick(names)), random.pick(&fixes).name);

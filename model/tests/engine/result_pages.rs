@@ -232,3 +232,14 @@ fn a_question_without_a_result_gets_the_exit_code_of_its_check() {
         expect(&folder, "gallery --out g q.yaml", code, &[]);
     }
 }
+
+#[test]
+fn a_cause_that_neither_fails_nor_is_accepted_is_a_note() {
+    let folder = Folder::new();
+    let hunt = "hunt consumer/4.4 --set recreations=1 --set unclean=0 --effort 1 --fail-on new --json r.json";
+    let text = expect(&folder, hunt, 0, &["\nNOTE  Known limit: The consumer keeps its position"]);
+    assert!(!text.contains("KNOWN"), "{text}");
+    expect(&folder, "gallery --out g r.json", 0, &[]);
+    let index = page(&folder, "index.html");
+    assert!(index.contains(">NOTE<") && !index.contains(">KNOWN<"), "{index}");
+}

@@ -69,7 +69,13 @@ fn the_strict_rule_holds_where_the_position_has_an_epoch() {
         // Exempt `no-record-skipped` (P5-ALO). One offset and epoch cannot always locate the divergence, so that
         // property holds only if the consumer remembers every epoch that it has read.
         let broken: Vec<_> = row.fails.keys().filter(|property| *property != "P5-ALO").collect();
-        assert!(broken.is_empty(), "{}: {broken:?}", row.configuration);
+        // These rows reach `committed-epoch-before-metadata`, which has no harmless fix.
+        let has_finding = ["/restart-on-old-metadata", "/several-truncations-and-restart"];
+        if has_finding.iter().any(|bounds| row.configuration.ends_with(bounds)) {
+            assert_eq!(broken, ["P5-calm"], "{}", row.configuration);
+        } else {
+            assert!(broken.is_empty(), "{}: {broken:?}", row.configuration);
+        }
     }
 }
 

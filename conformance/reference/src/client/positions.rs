@@ -35,7 +35,9 @@ impl Client {
         let validates = !self.has_mutant(Mutant::SeekNotValidated);
         self.go_to(place.offset, epoch, leader, validates);
         if let Some(partition) = &mut self.partition {
-            partition.nearest = nearest && partition.state == FetchState::AwaitValidation;
+            // Before the first metadata, the validation starts once the client knows a leader.
+            let may_validate = partition.state == FetchState::AwaitValidation || leader.leader.is_none();
+            partition.nearest = nearest && may_validate;
         }
     }
 
@@ -178,6 +180,7 @@ impl Client {
             }
         }
         partition.state = next;
+        partition.nearest &= next == FetchState::AwaitValidation;
         partition.walk = None;
         partition.waits = false;
     }

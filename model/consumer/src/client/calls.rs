@@ -80,7 +80,9 @@ impl Client {
             self.go_to(setting, offset, epoch, effect);
         }
         effect.labels.mark(if self.position.epoch == UNDEFINED { Label::SeeksOffset } else { Label::SeeksPair });
-        self.closest = target == Target::Nearest && self.state == State::AwaitValidation;
+        // A position without a leader is validated when metadata names one.
+        let is_pending = self.state == State::AwaitValidation || self.position.leader == NOBODY;
+        self.closest = target == Target::Nearest && is_pending;
     }
 
     pub(crate) fn find(&mut self, setting: &Setting, effect: &mut Effect) {

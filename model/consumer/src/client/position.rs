@@ -34,6 +34,7 @@ impl Client {
         let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || setting.bounds.old_brokers);
         let awaits = setting.rules.detection == Detection::Validation && known;
         self.state = if awaits && !skips_validation(setting) { State::AwaitValidation } else { State::Fetching };
+        self.closest &= self.state == State::AwaitValidation;
         labels.mark(match (self.state, position.epoch == UNDEFINED) {
             (State::AwaitValidation, _) => Label::Validates,
             (_, true) => Label::NoEpochToValidate,

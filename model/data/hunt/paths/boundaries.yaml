@@ -478,29 +478,6 @@
   - 'consumer -> A: fetch from offset 2 (epoch 0)'
   - consumer seeks to 1
   - 'A -> consumer: records [], high watermark 2'
-- about: 'confirmation: the last seen epoch is no higher than the committed one'
-  configuration: consumer/fixed/general:start.ends=1,0,0:start.read=1:commits=1:restarts=1
-  property: P7e
-  steps:
-  - consumer commits
-  - consumer restarts
-- about: 'confirmation: the last seen epoch is no lower than the committed one'
-  configuration: consumer/fixed/general:start.ends=1,1,0:start.read=1:unclean=1:appends=0,1,0:metadata=2:stale=1:commits=1:restarts=1
-  property: P5-calm
-  steps:
-  - B is elected
-  - B appends
-  - 'consumer receives metadata: B leads in epoch 1'
-  - 'consumer -> B: OffsetsForLeaderEpoch for epoch 0, in epoch 1'
-  - 'B -> consumer: epoch 0 ends at 1'
-  - 'consumer -> B: fetch from offset 1 (epoch 1)'
-  - 'B -> consumer: records [1@e1], high watermark 2'
-  - consumer commits
-  - consumer restarts
-  - 'consumer receives metadata: A leads in epoch 0'
-  then:
-  - 'consumer -> A: OffsetsForLeaderEpoch for epoch 1, in epoch 0'
-  - 'A -> consumer: undefined'
 - about: 'topic: the metadata has exactly the last seen epoch'
   configuration: consumer/fixed/general:start.committed=offset-2-epoch-1:unclean=1:metadata=1
   property: P7e

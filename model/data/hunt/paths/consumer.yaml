@@ -162,3 +162,7 @@
   configuration: consumer/kafka-4.4/general:brokers=3:start.ends=1,0,0:start.alone=false:start.high=1:start.read=1:old_brokers=true:clean=2:follows=1,1,1:transactions=1:metadata=1
   property: P5-range
   path: 0/0/0/0/4/4/1/2/3/2/3/1/0/0/0/0
+- about: limit-a-restarted-consumer-accepts-a-deposed
+  configuration: consumer/strict/general:unclean=1:follows=1,0,0:appends=0,1,0:metadata=3:seeks=1:targets=offset-1:restarts=1:commits=1
+  property: P5-range
+  path: 0/0/1/1/0/0/0/0/4/2/4/0/3/0

@@ -5,6 +5,7 @@
 
 pub mod steps;
 
+use fencepost_bugs::{Bug, Cost};
 use fencepost_consumer::harness::configurations::{rules, under};
 use fencepost_consumer::message::Timer;
 use fencepost_consumer::{Consumer, Setting};
@@ -18,6 +19,12 @@ use fencepost_fixtures::{Document, KafkaError};
 
 use self::steps::{Choice, Rendering};
 use crate::traces::exporter::{self, Design, Rendered, differ_in_a_message, until_rest};
+
+/// True for the counterexample of a finding that the fixed variant has too. Its twin shows no fix, but lists name its id.
+fn has_only_a_harmful_fix(goal: &Goal) -> bool {
+    let findings = Bug::findings().filter(|finding| finding.configuration == goal.configuration);
+    findings.filter_map(|finding| finding.rule).any(|(key, value)| Cost::forbidding(key, value).is_some())
+}
 
 fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary>), String> {
     let mut rendering = Rendering::new(world)?;
@@ -178,7 +185,13 @@ impl Exported<Consumer> for Traces {
     }
 
     fn twin(header: Header, goal: &Goal, world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<Document, String> {
-        let repeat = |header, fixed: &_| Self::twin_in(fixed, header, goal, world, walk);
+        let repeat = |header, fixed: &World<Consumer>| {
+            if has_only_a_harmful_fix(goal) {
+                let same = rendered(fixed, &Repetition::of(fixed, walk).walk)?;
+                return Ok(Some(Self::document(&fixed.protocol, header, same)));
+            }
+            Self::twin_in(fixed, header, goal, world, walk)
+        };
         exporter::twin(header, goal, &world.protocol, |bounds| bounds, repeat)
     }
 
