@@ -58,10 +58,6 @@
   step: '11'
   message: 'answer: expected LogTruncationException at 2, not known where, got no answer; sends: expected nothing, got to A: fetch at 2, leader epoch 2'
   reason: 'S15: the answer''s epoch is not compared with the one asked for (README 2)'
-- trace: consumer/restart-on-old-metadata/kip-320/violates-p5-calm-twin
-  step: '12'
-  message: 'sends: expected nothing, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0'
-  reason: a committed epoch is no lower bound of what metadata may say (README 5)
 - trace: consumer/stored-without-epoch/kip-320/violates-p5-told
   step: '4'
   message: 'sends: expected nothing, got to A: ListOffsets: earliest, leader epoch 0'
@@ -102,10 +98,6 @@
   step: '4'
   message: 'sends: expected nothing, got to B: fetch at 1, leader epoch 1'
   reason: it goes to the end of the epoch with no policy, too (README 1)
-- trace: consumer/commit/epoch-before-any-metadata-kept
-  step: '3'
-  message: 'sends: expected nothing, got to A: OffsetForLeaderEpoch: epoch 2, leader epoch 1'
-  reason: a committed or sought epoch above that of the metadata is asked for at once, of the leader that is known (README 5)
 - trace: consumer/commit/epoch-newer-than-the-metadata
   step: '3'
   message: 'sends: expected nothing, got to A: OffsetForLeaderEpoch: epoch 2, leader epoch 1'
@@ -282,6 +274,22 @@
   step: '7'
   message: 'sends f5: expected to A: fetch at 0, leader epoch 1, got nothing'
   reason: after FENCED_LEADER_EPOCH from a follower, it does not fetch again at once (README 8)
+- trace: consumer/restart-on-old-metadata/kip-320/violates-p5-calm-twin
+  step: '14'
+  message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0'
+  reason: after a response without an end offset, it goes on at its position if it has consumed nothing (README 3)
+- trace: consumer/restart-on-old-metadata/kip-320/violates-p5-calm
+  step: '14'
+  message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0'
+  reason: same cause as consumer/restart-on-old-metadata/kip-320/violates-p5-calm-twin
+- trace: consumer/commit/epoch-before-any-metadata
+  step: '5'
+  message: 'answer: expected LogTruncationException at 3, not known where, got no answer; sends: expected nothing, got to A: fetch at 3, leader epoch 1'
+  reason: same cause as consumer/regression/redpanda-11864-epoch-of-the-future
+- trace: consumer/regression/redpanda-11864-epoch-of-the-future
+  step: '4'
+  message: 'answer: expected LogTruncationException at 3, not known where, got no answer; sends: expected nothing, got to A: fetch at 3, leader epoch 3'
+  reason: after a response without an end offset, it goes on at its position if it has consumed nothing (README 3)
 - target:
     protocols:
     - consumer

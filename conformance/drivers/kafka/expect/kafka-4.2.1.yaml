@@ -330,10 +330,6 @@
   step: '11'
   message: 'answer: expected LogTruncationException at 2, not known where, got no answer; sends: expected nothing, got to A: fetch at 2, leader epoch 2; state of the consumer: expected validates, at 2, behind epoch 1, leader A, leader epoch 2, got fetches, at 2, behind epoch 1, leader A, leader epoch 2'
   reason: 'the epoch of the answer is not held against the one that was asked for (SubscriptionState#maybeCompleteValidation; docs/findings/replaced-record.md)'
-- trace: consumer/restart-on-old-metadata/kip-320/violates-p5-calm-twin
-  step: '11'
-  message: 'state of the consumer: expected validates, at 2, behind epoch 1, leader epoch 1, got fetches, at 2, behind epoch 1'
-  reason: 'a committed epoch does not become the last one seen where none was (Metadata#updateLastSeenEpochIfNewer; docs/findings/committed-epoch-before-metadata.md)'
 - trace: consumer/topic-created-anew/franz-go/violates-p5-java-twin
   step: '11'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 3, behind epoch 1, leader A, leader epoch 0'
@@ -661,10 +657,6 @@
   message: 'answer: expected from 0, bound 4, cleaned to 4, keys mapped: 3, got from 3, bound 4, cleaned to 4, keys mapped: 1'
   reason: 'N8: a truncation lowers the checkpoint only while the policy contains compact (LogCleanerManager#maybeTruncateCheckpoint).'
   link: docs/protocols/compaction.md
-- trace: consumer/commit/epoch-before-any-metadata-kept
-  step: '2'
-  message: 'state of the consumer: expected validates, at 3, behind epoch 2, leader epoch 2, got fetches, at 3, behind epoch 2'
-  reason: a committed epoch does not become the last one seen where none was (Metadata#updateLastSeenEpochIfNewer; docs/findings/committed-epoch-before-metadata.md)
 - trace: consumer/fetch-reply/row-2-strict
   step: '1'
   message: 'outcome: expected ignores, got hands out'

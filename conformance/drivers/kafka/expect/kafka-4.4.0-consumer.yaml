@@ -52,10 +52,6 @@
   step: '11'
   message: 'answer: expected LogTruncationException at 2, not known where, got no answer; sends: expected nothing, got to A: fetch at 2, leader epoch 2; state of the consumer: expected validates, at 2, behind epoch 1, leader A, leader epoch 2, got fetches, at 2, behind epoch 1, leader A, leader epoch 2'
   reason: 'the epoch of the answer is not held against the one that was asked for (SubscriptionState#maybeCompleteValidation; docs/findings/replaced-record.md)'
-- trace: consumer/restart-on-old-metadata/kip-320/violates-p5-calm-twin
-  step: '11'
-  message: 'state of the consumer: expected validates, at 2, behind epoch 1, leader epoch 1, got fetches, at 2, behind epoch 1'
-  reason: 'a committed epoch does not become the last one seen where none was (Metadata#updateLastSeenEpochIfNewer; docs/findings/committed-epoch-before-metadata.md)'
 - trace: consumer/topic-created-anew/franz-go/violates-p5-java-twin
   step: '11'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 3, behind epoch 1, leader A, leader epoch 0'
@@ -88,10 +84,6 @@
   step: '4'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
   reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
-- trace: consumer/commit/epoch-before-any-metadata-kept
-  step: '2'
-  message: 'state of the consumer: expected validates, at 3, behind epoch 2, leader epoch 2, got fetches, at 3, behind epoch 2'
-  reason: a committed epoch does not become the last one seen where none was (Metadata#updateLastSeenEpochIfNewer; docs/findings/committed-epoch-before-metadata.md)
 - trace: consumer/fetch-reply/row-2-strict
   step: '1'
   message: 'outcome: expected ignores, got hands out'
@@ -136,6 +128,80 @@
   step: '5'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
   reason: 'a position outlives its topic (docs/protocols/consumers.md 8)'
+- target:
+    protocols:
+    - compaction
+    - consumer
+    - fencing
+    - replication
+    kinds:
+    - function
+    - state
+    - wire
+    features:
+    - assignment_epochs
+    - assignment_interval
+    - bytes
+    - checkpoint_damage
+    - checkpoint_on_demand
+    - classic_groups
+    - classic_members
+    - cluster
+    - controller
+    - controller_checks
+    - controller_events
+    - controller_requests
+    - convergence
+    - crash_in_swap
+    - damaged_files
+    - early_lag_check
+    - followers
+    - future_replica
+    - group_clock
+    - group_downgrade
+    - group_upgrade
+    - high_watermarks
+    - isolated_look_up
+    - join_options
+    - lagging_high_watermark
+    - leader_epochs
+    - log_gaps
+    - log_limits
+    - logs
+    - marker_epochs
+    - max_message_bytes
+    - max_size
+    - max_timestamp_look_up
+    - mixed_versions
+    - network
+    - offsets_retention
+    - old_message_formats
+    - padded_records
+    - power_loss
+    - producer_expiration
+    - reassignments
+    - recovery_state
+    - request_timeouts
+    - restart
+    - rounds_in_steps
+    - segment_deletion
+    - static_members
+    - surviving_writes
+    - targets
+    - tiered_storage
+    - time_look_up
+    - timers
+    - topics_change
+    - transaction_verification
+    - transactional_logs
+    - transactions
+    - truncation_effects
+    - varied_records
+    - waiting_fetches
+    skipped:
+    - detect_truncation
+    - divergence
+    - reset_target
 - pinned:
     count: 442
     subjects_shown: true
