@@ -34,9 +34,9 @@ compaction:
     wrong: []
 consumer:
   harmless:
-    changes: 5
+    changes: 4
     effort: 1
-    wrong: [keeps_early_epoch=true]
+    wrong: []
   history:
     changes: 1
     effort: 1
@@ -46,7 +46,7 @@ consumer:
     effort: 1
     wrong: []
   rules:
-    changes: 10
+    changes: 9
     effort: 1
     wrong: []
 controller:
