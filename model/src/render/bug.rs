@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use fencepost_bugs::history::release_table;
-use fencepost_bugs::{Bug, Status};
+use fencepost_bugs::{Bug, Cost, Status};
 use fencepost_engine::program;
 
 use super::unmodelled::instead;
@@ -62,9 +62,14 @@ pub(crate) fn claim(bug: &'static Bug, condition: &str, effect: Effect) -> Optio
     (!evidence.is_empty()).then(|| format!("{condition}{unless} (checked {})", evidence.join(", and ")))
 }
 
-/// The warning for a user who might copy the finding's fix.
 pub(crate) fn withdrawal(finding: &Bug) -> Option<String> {
     finding.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}"))
+}
+
+/// The warning for a user who might copy the finding's fix.
+pub(crate) fn fix_warning(finding: &Bug) -> Option<String> {
+    let cost = finding.fixed_rules().find_map(|(key, value)| Cost::forbidding(key, value));
+    withdrawal(finding).or_else(|| cost.map(|cost| format!("The rule {cost}.")))
 }
 
 fn of_finding(finding: &'static Bug) -> (Vec<String>, Vec<String>) {

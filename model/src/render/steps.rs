@@ -8,7 +8,7 @@ use fencepost_fixtures::program::wrap;
 use fencepost_registry::ModelInstance;
 use indexmap::IndexMap;
 
-use super::bug::withdrawal;
+use super::bug::fix_warning;
 use crate::cause::Mistake;
 
 const COLUMNS: usize = 100;
@@ -98,7 +98,7 @@ pub(crate) fn text(
         if let Some(mistake) = mistake.filter(|mistake| mistake.why != harm) {
             text += &paragraph(&format!("{} {}", mistake.heading(), mistake.why));
             text.extend(mistake.instead.as_deref().map(paragraph));
-            text.extend(mistake.cause.reported_finding().and_then(withdrawal).as_deref().map(paragraph));
+            text.extend(mistake.cause.reported_finding().and_then(fix_warning).as_deref().map(paragraph));
         }
         text += &paragraph(&harm);
     }

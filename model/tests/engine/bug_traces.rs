@@ -106,6 +106,18 @@ fn a_name_without_a_regression_test_gets_the_reason_and_no_file() {
 }
 
 #[test]
+fn a_harmful_rule_without_a_patch_comes_with_a_warning() {
+    let folder = Folder::new();
+    for name in ["committed-epoch-before-metadata", "proposal-taken-back"] {
+        for command in [format!("show {name}"), format!("export {name} --directory {name}")] {
+            let text = expect(&folder, &command, 0, &[]);
+            let words: Vec<_> = text.split_whitespace().collect();
+            assert!(words.join(" ").contains("is no safe fix"), "{command}: {text}");
+        }
+    }
+}
+
+#[test]
 fn a_fix_whose_patch_is_withdrawn_comes_with_a_warning() {
     for (name, is_withdrawn) in [("deleted-replica-elected", true), ("stale-abort-entry", false)] {
         for command in [format!("export {name} --directory t"), format!("show {name}")] {
