@@ -1,4 +1,6 @@
-"""Checks that the files which users stored with a release still open. The arguments are the releases' commits.
+"""Checks that the files which users stored with a release still open.
+
+Usage: check.py latest|older|COMMIT...
 
 The traces, the matrix and the drivers are read from each commit. The other samples are in this folder, and a release
 wrote them. Never edit a sample to make this check pass.
@@ -10,45 +12,18 @@ import shutil
 import sys
 from pathlib import Path
 
+import faults
 import formats
 import printed
 import rules
+import traces
 from checkout import BIN, HERE, ROOT, checkout, documents, run
-from corrected import require_corrected
+from corrected import LATEST, RELEASES, require_corrected
 
 MODEL = BIN / "fencepost-model"
 CONFORMANCE = BIN / "fencepost-conformance"
-# The releases up to 046fefef have two further folders of traces.
-HOMES = [f"fixtures/{home}{version}" for home in ("generated", "written") for version in ("", "-v1")]
-NEWEST = re.findall(r"^\[(\w+)\]$", (HERE / "corrected.txt").read_text(), re.MULTILINE)[-1]
+GROUPS = {"latest": [LATEST], "older": RELEASES[:-1]}
 PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
-
-
-def without_notes(value: object) -> object:
-    if isinstance(value, dict):
-        return {key: without_notes(part) for key, part in value.items() if key != "note"}
-    return [without_notes(part) for part in value] if isinstance(value, list) else value
-
-
-def inputs_and_answers(root: Path) -> dict[str, object]:
-    """Returns each trace by its id, without its format version and the text that only describes it."""
-    prose = dict.fromkeys(["schema", "title", "origin", "rests_on", "holds_for"])
-    files = [file for home in HOMES for file in (root / home).rglob("*.yaml")]
-    return {trace["id"]: without_notes(trace | prose) for trace in documents(*files) if "id" in trace}
-
-
-def traces(release: str, old: Path) -> None:
-    released, current = inputs_and_answers(old), inputs_and_answers(ROOT)
-    if lost := released.keys() - current.keys():
-        sys.exit(f"trace ids were removed: {sorted(lost)}")
-    # Expectation lists name a trace's steps and messages, so a trace must stay as it is, even if both forms pass.
-    if release == NEWEST:
-        changed = {(name, "") for name, text in released.items() if current[name] != text}
-        require_corrected(release, changed, "these traces changed")
-    homes = [home for home in HOMES if (old / home).is_dir()]
-    report = run(old, CONFORMANCE, "replay", "--format=json", *homes, codes=(0, 1))
-    passed = {trace["id"] for trace in json.loads(report)["traces"] if trace["verdict"] == "passed"}
-    require_corrected(release, {(name, "") for name in released.keys() - passed}, "these traces no longer pass")
 
 
 def matrix(release: str, old: Path) -> None:
@@ -150,9 +125,15 @@ def samples(release: str, old: Path) -> None:
     if release == formats.HARMS.name:
         formats.list_with_harms(old, CONFORMANCE)
         formats.report_of_a_review(old, MODEL)
+    if release == faults.SAMPLES.name:
+        faults.check(old, MODEL, CONFORMANCE)
 
 
-def main(releases: list[str]) -> None:
+def main(names: list[str]) -> None:
+    releases = [release for name in names for release in GROUPS.get(name, [name])]
+    if not releases or not set(releases) <= set(RELEASES):
+        sys.exit(f"usage: check.py latest|older|COMMIT...\nThe releases are {', '.join(RELEASES)}.")
+    replays = traces.Replays(CONFORMANCE)
     for release in releases:
         with checkout(release) as old:
             version(release, old)
@@ -164,12 +145,13 @@ def main(releases: list[str]) -> None:
             questions(release, old)
             if (files := HERE / release / "printed.yaml.xz").exists():
                 require_corrected(release, printed.changes(MODEL, files), "these printed files have other rules")
-            if release == NEWEST:
+            if release == LATEST:
                 changes = rules.changes(MODEL, HERE / release / "rules.txt", old)
                 require_corrected(release, changes, "the meaning of these rules changed")
-            traces(release, old)
+            traces.check(release, old, replays)
             matrix(release, old)
         print(f"the files of {release} still open")
+    print(f"{len(replays.results)} distinct trace files were replayed")
 
 
 if __name__ == "__main__":

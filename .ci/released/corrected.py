@@ -1,9 +1,14 @@
 """Compares changed results with the corrections that corrected.txt lists."""
 
 import fnmatch
+import re
 import sys
 
 from checkout import HERE
+
+# The releases' commits, the oldest first.
+RELEASES: list[str] = re.findall(r"^\[(\w+)\]$", (HERE / "corrected.txt").read_text(), re.MULTILINE)
+LATEST = RELEASES[-1]
 
 
 def require_corrected(release: str, changes: set[tuple[str, str]], what: str) -> None:

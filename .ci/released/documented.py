@@ -1,4 +1,4 @@
-"""Checks that a program which follows a release's manual still works. The argument is that release's commit.
+"""Checks that a program which follows the latest release's manual still works.
 
 The manual's Rust examples are compiled against the libraries of today's test build. Its `console` blocks run on those
 examples and on today's programs, and must give the exit codes that the pages show. COMMIT/breaks.yaml lists the
@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from checkout import BIN, HERE, ROOT, checkout, documents, run
+from corrected import LATEST
 
 sys.path.append(str(ROOT / "docs/tools"))
 from check_commands import BLOCK, EXIT_CODE, Session
@@ -174,4 +175,4 @@ def main(release: str) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    sys.exit(main(LATEST))

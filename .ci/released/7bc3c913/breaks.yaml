@@ -3,4 +3,3 @@
 #
 #   "docs/tutorial.md: fencepost-model check KIP-279": Replace `--old` with `--new`.
 #   model/examples/own_protocol.rs: Add the method `reads` to your `impl Protocol`.
-"docs/guide/tutorial.md: fencepost-model explore KIP-279 --open": If a script reads those words, take them from `show`. The addresses are the same.
