@@ -11,8 +11,8 @@ use serde::Deserialize;
 /// What a finding's demo showed on one release.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Run {
-    pub(crate) bug: DemoResult,
+pub struct Run {
+    pub bug: DemoResult,
     /// Why the outcome is unknown.
     pub(crate) why: Option<String>,
     /// Whether the workaround worked, if the demo tests it.
@@ -25,19 +25,19 @@ pub(crate) struct Run {
     pub(crate) despite: Vec<String>,
     /// The finding's symptoms that were in the demo's output or in Kafka's log.
     #[serde(default)]
-    pub(crate) symptoms: Vec<String>,
+    pub symptoms: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum DemoResult {
+pub enum DemoResult {
     Present,
     Absent,
     Unknown,
 }
 
 /// The runs of a finding's demo, from the oldest release to the newest.
-pub(crate) fn runs(name: &str) -> impl Iterator<Item = (KafkaRelease, &'static Run)> + use<> {
+pub fn runs(name: &str) -> impl Iterator<Item = (KafkaRelease, &'static Run)> + use<> {
     static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> = LazyLock::new(|| {
         serde_json::from_str(include_str!("../data/results/demos.json")).expect("the results are valid")
     });

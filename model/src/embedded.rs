@@ -5,8 +5,8 @@ use fencepost_fixtures::yaml;
 use serde::{Deserialize, Serialize};
 
 /// The files that `check --bless` and `export` write for one protocol.
-pub(crate) struct Files {
-    pub(crate) protocol: &'static str,
+pub struct Files {
+    pub protocol: &'static str,
     /// The expected verdicts, as YAML.
     pub(crate) matrix: &'static str,
     /// The list of traces that `export` omits because they are a prefix of another trace, as YAML.
@@ -14,7 +14,7 @@ pub(crate) struct Files {
 }
 
 /// A model of Kafka.
-pub(crate) struct Model {
+pub struct Model {
     pub(crate) files: Files,
     /// The plan of `hunt`, as YAML.
     pub(crate) plan: &'static str,
@@ -76,7 +76,7 @@ macro_rules! model {
     };
 }
 
-pub(crate) static MODELS: &[Model] = &[
+pub static MODELS: &[Model] = &[
     model!(
         "replication",
         "leader epochs, the ISR and the high watermark",
@@ -182,50 +182,36 @@ static PORTS: &[Files] = &[files!("tla-parity"), files!("tla-parity-async-isr")]
 /// An entry of a file in `model/data/hunt/paths`.
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Record {
-    pub(crate) about: String,
-    pub(crate) configuration: String,
-    pub(crate) property: String,
+pub struct Record {
+    pub about: String,
+    pub configuration: String,
+    pub property: String,
     #[serde(default)]
-    pub(crate) path: String,
+    pub path: String,
 }
 
-pub(crate) fn records(model: &Model) -> Vec<Record> {
+pub fn records(model: &Model) -> Vec<Record> {
     yaml::from_checked_str(model.paths).expect("the built-in paths are valid")
 }
 
 impl Model {
     /// Returns `None` for a port, and for a protocol that is not built in.
-    pub(crate) fn named(protocol: &str) -> Option<&'static Self> {
+    pub fn named(protocol: &str) -> Option<&'static Self> {
         MODELS.iter().find(|model| model.name() == protocol)
     }
 
-    pub(crate) fn name(&self) -> &'static str {
+    pub fn name(&self) -> &'static str {
         self.files.protocol
     }
 }
 
 impl Files {
-    fn all() -> impl Iterator<Item = &'static Self> {
+    pub fn all() -> impl Iterator<Item = &'static Self> {
         MODELS.iter().map(|model| &model.files).chain(PORTS)
     }
 
     /// Returns `None` for a protocol that is not built in.
     pub(crate) fn of(protocol: &str) -> Option<&'static Self> {
         Self::all().find(|files| files.protocol == protocol)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-
-    use super::Files;
-    use fencepost_registry::shipped::Shipped;
-
-    #[test]
-    fn every_built_in_protocol_has_its_files() {
-        let embedded: BTreeSet<_> = Files::all().map(|files| files.protocol).collect();
-        assert_eq!(embedded, Shipped::all().iter().map(|shipped| shipped.name).collect());
     }
 }

@@ -20,6 +20,14 @@
 //! `docs/guide/change-a-model.md` explains such questions, and `docs/guide/own-protocol.md` shows how to check a
 //! protocol of your own.
 
+#![allow(
+    missing_docs,
+    clippy::missing_panics_doc,
+    clippy::must_use_candidate,
+    clippy::return_self_not_must_use,
+    reason = "in the private modules, an item is `pub` only so that `testing` can export it"
+)]
+
 mod assessment;
 mod bugs;
 mod cause;
@@ -36,6 +44,7 @@ mod matrix;
 mod output;
 mod question_file;
 mod record;
+#[warn(missing_docs, clippy::missing_panics_doc, clippy::must_use_candidate)]
 pub mod render;
 mod report;
 mod request;

@@ -103,14 +103,14 @@ impl Matrix {
     }
 
     /// The matrix that was compiled in. It is empty for a protocol that is defined outside this crate.
-    pub(crate) fn embedded(protocol: &str) -> Self {
+    pub fn embedded(protocol: &str) -> Self {
         crate::embedded::Files::of(protocol).map_or_else(Self::default, |files| {
             yaml::from_checked_str(files.matrix).expect("the shipped matrix is valid")
         })
     }
 
     /// Completes a matrix from an earlier release with the built-in rows of the configurations that were added since.
-    pub(crate) fn with_later_rows<'a>(mut self, protocol: &str, configurations: impl Iterator<Item = &'a str>) -> Self {
+    pub fn with_later_rows<'a>(mut self, protocol: &str, configurations: impl Iterator<Item = &'a str>) -> Self {
         let is_later = |name: &&str| self.row(name).is_none() && !RELEASED.lines().any(|released| released == *name);
         let configurations: Vec<_> = configurations.collect();
         let later: Vec<_> = configurations.iter().copied().filter(is_later).collect();
@@ -124,12 +124,12 @@ impl Matrix {
     }
 
     /// The ids of the properties that fail, or are not exercised, in some row.
-    fn mentioned(&self) -> BTreeSet<&str> {
+    pub fn mentioned(&self) -> BTreeSet<&str> {
         self.rows.iter().flat_map(|row| row.fails.keys().chain(&row.vacuous)).map(String::as_str).collect()
     }
 
     /// Completes a matrix from an earlier release with the built-in results of the properties that were added since.
-    pub(crate) fn with_later_properties(mut self, protocol: &str) -> Self {
+    pub fn with_later_properties(mut self, protocol: &str) -> Self {
         let released = RELEASED_PROPERTIES.lines().find_map(|line| line.strip_prefix(protocol)?.strip_prefix(' '));
         let known = self.mentioned().into_iter().chain(released.unwrap_or_default().split(' '));
         let known: BTreeSet<_> = known.map(str::to_owned).collect();
@@ -170,33 +170,5 @@ impl Matrix {
     #[must_use]
     pub fn row(&self, configuration: &str) -> Option<&Row> {
         self.rows.iter().find(|row| row.configuration == configuration)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_results_of_later_properties_come_from_the_built_in_matrix() {
-        let without = |id: &str| {
-            let mut matrix = Matrix::embedded("compaction");
-            for row in &mut matrix.rows {
-                row.vacuous.retain(|own| own != id);
-                row.fails.remove(id);
-            }
-            matrix.with_later_properties("compaction")
-        };
-        assert!(without("S19").mentioned().contains("S19") && !without("S18").mentioned().contains("S18"));
-    }
-
-    #[test]
-    fn only_the_rows_of_later_configurations_come_from_the_built_in_matrix() {
-        let released = "compaction/kafka-4.4/lost-end";
-        let later = "compaction/kafka-4.4/crash-inside-merged-protocol-1-tombstone";
-        let mut stored = Matrix::embedded("compaction");
-        stored.rows.retain(|row| ![released, later].contains(&row.configuration.as_str()));
-        let completed = stored.with_later_rows("compaction", [released, later].into_iter());
-        assert!(completed.row(released).is_none() && completed.row(later).is_some());
     }
 }

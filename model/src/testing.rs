@@ -2,13 +2,15 @@
 
 pub use crate::commands::{Program, command, run};
 pub use crate::explorer::address::{ServeError, listen, page};
+pub use crate::explorer::http::is_foreign;
 pub use crate::matrix::{Matrix, Row};
 pub use crate::record::main as record;
+pub use crate::request::limits::Watchdog;
 
 pub mod check {
     use fencepost_registry::Registry;
 
-    pub use crate::check::progress::Watcher;
+    pub use crate::check::progress::{Periodic, Tally, Watcher};
     pub use crate::check::schedule::{Item, execute};
     pub use crate::check::verdict::{Answer, Report};
     pub use crate::check::{CheckError, Options};
@@ -61,4 +63,92 @@ pub mod report {
 
 pub mod trace {
     pub use crate::render::trace::{Source, StoredError, fits, read, source_of, yaml};
+    pub use crate::traces::fencing::naming::{Naming, configure, setup_operations};
+}
+
+pub mod assessment {
+    pub use crate::assessment::actions::report as actions_report;
+    pub use crate::assessment::json::report as json_report;
+    pub use crate::assessment::lookup::report as lookup_report;
+    pub use crate::assessment::text::report as text_report;
+    pub use crate::assessment::upgrade::KNOWN;
+    pub use crate::assessment::{Assessment, Given};
+
+    pub mod advice {
+        pub use crate::assessment::advice::{Heading, of_finding, report};
+    }
+}
+
+pub mod bugs {
+    pub use crate::bugs::claims::{checked_on, claims_of, key, unused_feature};
+    pub use crate::bugs::presence::{Presence, model_shows};
+    pub use crate::bugs::search::{Match, search};
+    pub use crate::bugs::{in_words, is_modelled, lines};
+    pub use crate::demos::{DemoResult, runs};
+}
+
+pub mod cause {
+    pub use crate::cause::case::{Case, Diagnoser, between};
+    pub use crate::cause::limits::fitting_limits;
+    pub use crate::cause::repair::{Repair, repaired};
+    pub use crate::cause::trigger::Trigger;
+    pub use crate::cause::{Cause, trigger_of};
+}
+
+pub mod compare {
+    pub use crate::compare::effect::{Compared, Effect, Presence};
+    pub use crate::compare::presence::Doubt;
+}
+
+pub mod embedded {
+    pub use crate::embedded::{Files, MODELS, Model, Record, records};
+}
+
+pub mod hunt {
+    pub use crate::hunt::boundaries::Boundary;
+    pub use crate::hunt::enlarged::enlarged;
+    pub use crate::hunt::equal_events::Covered;
+    pub use crate::hunt::json::HuntVerdict;
+    pub use crate::hunt::ladder::{Ladder, Rung};
+    pub use crate::hunt::plan::{Change, Permit, Plan};
+    pub use crate::hunt::result::{HuntResult, Label, conclusion};
+    pub use crate::hunt::side::raised;
+    pub use crate::hunt::stored::{Stored, idle};
+    pub use crate::hunt::triage::Entry;
+    pub use crate::hunt::{Hunt, Options};
+
+    pub mod equal_events {
+        pub use crate::hunt::equal_events::ladder::{Ladder, MOST_STATES, Point};
+    }
+
+    pub mod report {
+        pub use crate::hunt::report::{command, description, endless_steps, result, stall, text, title};
+    }
+}
+
+pub mod records {
+    pub use crate::record::claims::{bounds, checker};
+    pub use crate::record::presence::shown;
+}
+
+pub mod route {
+    pub use crate::route::designs::designs;
+    pub use crate::route::kafka_bugs_named;
+    pub use crate::route::named::{NamedBug, Violation};
+    pub use crate::route::nouns::{inflected, keys_of, meant_keys, nouns_of};
+    pub use crate::route::proposal::Proposal;
+}
+
+pub mod settings {
+    pub use crate::settings::Settings;
+    pub use crate::settings::condition::{ASSUMPTION, Check, Effect};
+    pub use crate::settings::losses::KINDS;
+    pub use crate::settings::table::{Scope, Setting};
+    pub use crate::settings::versions::Version;
+}
+
+pub mod story {
+    pub use crate::story::ending::StoryResult;
+    pub use crate::story::vocabulary::{When, vocabularies};
+    pub use crate::story::{Story, Timing};
 }

@@ -20,19 +20,3 @@ fn meets(term: &str, value_of: &dyn Fn(&str) -> Option<String>) -> Option<bool> 
     let found = value_of(key)?.to_ascii_lowercase();
     Some(found.split(',').any(|item| wanted.map_or(!matches!(item, "0" | "false" | "none"), |wanted| wanted == item)))
 }
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn terms_follow_their_description() {
-        let values =
-            [("zero", "0"), ("two", "2"), ("list", "0,1"), ("word", "Steps"), ("unset", "none"), ("many", "any")];
-        let value_of = |key: &str| values.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned());
-        for met in ["", "two list", "!unset", "zero|two", "two>1", "many>6", "word=steps", "absent", "!absent"] {
-            assert!(super::meet(met, &value_of), "{met}");
-        }
-        for unmet in ["two zero", "zero|unset", "two>2", "unset>0", "word=step", "!two"] {
-            assert!(!super::meet(unmet, &value_of), "{unmet}");
-        }
-    }
-}

@@ -19,7 +19,7 @@ pub(super) const DYNAMIC_VALUES: &str = "Each broker can have dynamic values of 
 /// The number of names in a line.
 const MOST: usize = 3;
 
-pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
+pub fn report(assessments: &[Assessment], given: &Given) -> String {
     let target = assessments.last().expect("there is a release");
     let mut out = losses(target, given, false);
     if let [old, new] = assessments {

@@ -15,7 +15,7 @@ use crate::settings::Effect;
 
 /// In the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Heading {
+pub enum Heading {
     AnyTime,
     Outage,
     Workaround,
@@ -23,7 +23,7 @@ enum Heading {
 }
 
 impl Heading {
-    fn text(self) -> &'static str {
+    pub fn text(self) -> &'static str {
         match self {
             Self::AnyTime => "At any time",
             Self::Outage => "During an outage",
@@ -34,7 +34,7 @@ impl Heading {
 }
 
 /// The advice for the bugs that the user may meet. Bugs with the same sentence share it.
-pub(super) fn report(assessment: &Assessment) -> String {
+pub fn report(assessment: &Assessment) -> String {
     let mut sections = IndexMap::<Heading, IndexMap<String, Vec<String>>>::new();
     for entry in likely(assessment) {
         let doubt = if entry.is_unknown() { " (unconfirmed in this release)" } else { "" };
@@ -90,7 +90,7 @@ fn gets_a_line(finding: &Bug) -> bool {
 }
 
 /// Its sentences of advice, or else what happens, with its workaround unless that has failed on this line of Kafka.
-fn of_finding(finding: &Bug, release: KafkaRelease) -> Vec<(Heading, String)> {
+pub fn of_finding(finding: &Bug, release: KafkaRelease) -> Vec<(Heading, String)> {
     let Bug { name, title, impact, .. } = finding;
     let sentences = [(Heading::AnyTime, finding.at_any_time), (Heading::Outage, finding.in_outage)];
     let sentences: Vec<_> =
@@ -110,48 +110,4 @@ fn of_finding(finding: &Bug, release: KafkaRelease) -> Vec<(Heading, String)> {
         Some(workaround) => (Heading::Workaround, format!("{text} {workaround}")),
         None => (Heading::Unavoidable, text),
     }]
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::assessment::Given;
-    use crate::settings::Setting;
-
-    fn release(name: &str) -> KafkaRelease {
-        KafkaRelease::named(name).expect("a release")
-    }
-
-    #[test]
-    fn any_finding_can_have_a_line_that_says_what_to_do_or_what_happens() {
-        for finding @ Bug { name, title, .. } in Bug::findings() {
-            let all = of_finding(finding, KafkaRelease::latest());
-            assert!(!all.is_empty(), "{name}");
-            for (heading, text) in all {
-                let is_advice = [finding.at_any_time, finding.in_outage].contains(&Some(text.as_str()));
-                assert!(text.ends_with('.') && (is_advice || text.starts_with(title)), "{name}: {text}");
-                assert!(heading != Heading::Workaround || finding.workaround.is_some(), "{name}");
-            }
-            assert!(finding.workaround.is_none_or(|text| !text.starts_with("None")), "{name} has no workaround");
-        }
-    }
-
-    #[test]
-    fn a_workaround_is_not_offered_on_a_line_where_it_failed() {
-        let finding = Bug::findings().find(|finding| finding.name == "empty-pattern").expect("a finding");
-        let heading = |name| of_finding(finding, release(name))[0].0.text();
-        assert_eq!(heading("4.2.0"), Heading::Unavoidable.text());
-        assert_eq!(heading("4.3.0"), Heading::Workaround.text());
-    }
-
-    #[test]
-    fn tiered_storage_that_is_off_gets_no_advice_in_any_release() {
-        let mut given = Given::default();
-        given.settings.set(Setting::named("remote.log.storage.system.enable").expect("a setting"), "false".to_owned());
-        let is_tiered = |bug: &'static Bug| bug.status == Status::Finding && bug.protocol == "tiering";
-        for name in ["3.7.1", "4.0", "4.4"] {
-            assert_ne!(report(&Assessment::new([release(name); 2], &Given::default(), &is_tiered)), "", "{name}");
-            assert_eq!(report(&Assessment::new([release(name); 2], &given, &is_tiered)), "", "{name}");
-        }
-    }
 }

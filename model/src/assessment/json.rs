@@ -236,7 +236,7 @@ pub fn schema() -> Value {
     generator.into_root_schema_for::<FindingsReport<'_>>().to_value()
 }
 
-pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
+pub fn report(assessments: &[Assessment], given: &Given) -> String {
     let settings = &given.settings;
     let ending = Ending::Finished {
         files: settings.files.iter().map(|(file, read_as)| SettingsFile { file, read_as }).collect(),

@@ -23,7 +23,7 @@ pub(crate) fn matches(text: &str) -> Vec<Match> {
 }
 
 /// Describes the one match, or lists several. `assessments` are empty unless the user gave a release or settings.
-pub(crate) fn report(matches: &[Match], assessments: &[Assessment], is_full: bool) -> String {
+pub fn report(matches: &[Match], assessments: &[Assessment], is_full: bool) -> String {
     if is_full || matches.len() == 1 {
         let one = |found: &Match| description(found.bug) + &standing(found.bug, assessments);
         return matches.iter().map(one).collect::<Vec<_>>().join("\n");

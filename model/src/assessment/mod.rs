@@ -1,14 +1,12 @@
 //! Which bugs one release has, and which of them the user's settings rule out. The submodules word that for `findings`.
 
 pub(crate) mod actions;
-mod advice;
+pub(crate) mod advice;
 pub(crate) mod jira;
 pub(crate) mod json;
-#[cfg(test)]
-mod laws;
 pub(crate) mod lookup;
 pub(crate) mod text;
-mod upgrade;
+pub(crate) mod upgrade;
 
 use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::history::release_table;
@@ -22,19 +20,19 @@ use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
-pub(crate) struct Given {
-    pub(crate) settings: Settings,
-    pub(crate) bounds: Vec<Bound>,
+pub struct Given {
+    pub settings: Settings,
+    pub bounds: Vec<Bound>,
     /// True if the user gave no setting at all.
-    pub(crate) is_empty: bool,
-    pub(crate) release_source: ReleaseSource,
+    pub is_empty: bool,
+    pub release_source: ReleaseSource,
     /// What the user's versions may mean. A report on the first release of one covers its later patches too.
-    pub(crate) versions: Vec<Version>,
+    pub versions: Vec<Version>,
 }
 
 /// Where the release of a report comes from.
 #[derive(Default)]
-pub(crate) enum ReleaseSource {
+pub enum ReleaseSource {
     #[default]
     Flag,
     /// A file and a line.
@@ -61,20 +59,20 @@ fn assumption() -> String {
 }
 
 /// A model's bound from `--set`.
-pub(crate) struct Bound {
+pub struct Bound {
     pub(crate) protocol: &'static str,
     pub(crate) key: String,
     pub(crate) value: String,
 }
 
 /// A finding, a bug of Kafka's history or a known limit, in one release.
-pub(crate) struct Entry {
-    pub(crate) bug: &'static Bug,
+pub struct Entry {
+    pub bug: &'static Bug,
     pub(crate) presence: Presence,
     /// The claims that were checked on this release's line.
     pub(crate) checks: Vec<Check>,
     /// The user's settings that rule it out, in words.
-    pub(crate) ruled_out: Option<String>,
+    pub ruled_out: Option<String>,
     pub(crate) returns: Returns,
 }
 
@@ -131,20 +129,20 @@ impl Entry {
     }
 }
 
-pub(crate) struct Assessment {
+pub struct Assessment {
     pub(crate) release: KafkaRelease,
     /// The later patches that the user may run instead. A bug counts if any of these releases has it.
     later_patches: Vec<KafkaRelease>,
     /// The release from which the cluster is upgraded. Without an upgrade, it is the same.
     installed: KafkaRelease,
     /// The findings by rank, then Kafka's history and the known limits. Every assessment has the same, in the same order.
-    pub(crate) entries: Vec<Entry>,
+    pub entries: Vec<Entry>,
     pub(crate) losses: Losses,
 }
 
 impl Assessment {
     /// Assesses the bugs that `is_wanted` selects. `installed` is the release from which the cluster is upgraded.
-    pub(crate) fn new(
+    pub fn new(
         [release, installed]: [KafkaRelease; 2],
         given: &Given,
         is_wanted: &dyn Fn(&'static Bug) -> bool,
@@ -243,7 +241,7 @@ impl Assessment {
     }
 
     /// The release to upgrade to for the fixes of these bugs.
-    fn upgrade_for(&self, bugs: &[&'static Bug]) -> Option<KafkaRelease> {
+    pub fn upgrade_for(&self, bugs: &[&'static Bug]) -> Option<KafkaRelease> {
         upgrade::target([self.release, self.installed], |one| bugs.iter().all(|bug| bug.is_fixed_in(one)))
     }
 

@@ -31,7 +31,7 @@ struct List<'a> {
     of: &'a Assessment,
 }
 
-pub(crate) fn report(assessments: &[Assessment], given: &Given, is_brief: bool) -> String {
+pub fn report(assessments: &[Assessment], given: &Given, is_brief: bool) -> String {
     let (lists, mut rest) = match assessments {
         [old, new] => compare(old, new, is_brief),
         _ => list(&assessments[0], is_brief),

@@ -19,7 +19,7 @@ static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
 });
 
 /// The releases that start or end a line, have a fix, or have run a demo.
-pub(super) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
+pub static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
     let surveyed = Bug::findings().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
     lines()
         .into_iter()

@@ -34,12 +34,12 @@ fn searched() -> &'static Searched {
     &SEARCHED
 }
 
-pub(crate) fn key(condition: &str, effect: Effect) -> String {
+pub fn key(condition: &str, effect: Effect) -> String {
     format!("{} {condition}", if effect == Effect::RulesOut { "not if" } else { "even if" })
 }
 
 /// The bug's conditions on Kafka's settings, checked or not.
-pub(crate) fn claims_of(bug: &Bug) -> Vec<(&'static str, Effect)> {
+pub fn claims_of(bug: &Bug) -> Vec<(&'static str, Effect)> {
     let with = |conditions: &[&'static str], effect| conditions.iter().map(|one| (*one, effect)).collect::<Vec<_>>();
     if bug.status == Status::Past {
         let mut of_protocol = Model::named(bug.protocol).map_or_default(|model| model.off_if.to_vec());
@@ -55,13 +55,13 @@ pub(crate) fn claims_of(bug: &Bug) -> Vec<(&'static str, Effect)> {
 }
 
 /// The feature that the bug needs, and that is not in use under this condition.
-pub(crate) fn unused_feature(bug: &Bug, condition: &str) -> Option<&'static Feature> {
+pub fn unused_feature(bug: &Bug, condition: &str) -> Option<&'static Feature> {
     let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && bug.needed_features().contains(id))?;
     release_table().features.iter().find(|feature| feature.id == *id)
 }
 
 /// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.
-pub(crate) fn checked_on(bug: &Bug, condition: &str, effect: Effect) -> Vec<KafkaRelease> {
+pub fn checked_on(bug: &Bug, condition: &str, effect: Effect) -> Vec<KafkaRelease> {
     let by_model = searched().get(bug.name).and_then(|claims| claims.get(&key(condition, effect)));
     let is_confirmed = |line: &KafkaRelease| {
         let by_demo = by_demo(bug.name, condition, effect, *line);

@@ -7,10 +7,8 @@
 //! | `search` | the bugs that a word or a log line refers to |
 
 pub(crate) mod claims;
-#[cfg(test)]
-mod laws;
 pub(crate) mod presence;
-mod search;
+pub(crate) mod search;
 
 use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
@@ -22,12 +20,12 @@ pub(crate) use self::search::{Match, search};
 pub(crate) use crate::demos::{DemoResult, runs, runs_of_fixed};
 
 /// The first release of each line that the models know, in order.
-pub(crate) fn lines() -> Vec<KafkaRelease> {
+pub fn lines() -> Vec<KafkaRelease> {
     KafkaRelease::lines().collect()
 }
 
 /// Such as "2.8, 3.9 to 4.4".
-pub(crate) fn in_words(releases: &[KafkaRelease]) -> String {
+pub fn in_words(releases: &[KafkaRelease]) -> String {
     let is_given = |line: &KafkaRelease| releases.iter().any(|release| release.shares_branch(*line));
     let all = lines();
     let ranges = all.split(|line| !is_given(line)).filter_map(|range| match range {
@@ -38,7 +36,7 @@ pub(crate) fn in_words(releases: &[KafkaRelease]) -> String {
     ranges.collect::<Vec<_>>().join(", ")
 }
 
-pub(crate) fn is_modelled(protocol: &str, release: KafkaRelease) -> bool {
+pub fn is_modelled(protocol: &str, release: KafkaRelease) -> bool {
     variant_of_release(protocol, &release.to_string()).is_some()
 }
 
@@ -52,6 +50,3 @@ pub(crate) fn counterexample(bug: &'static Bug, wanted: Option<KafkaRelease>) ->
     let name = Name { protocol: bug.protocol, variant: &release.to_string(), mutant: bug.mutant, bounds };
     Some((name.to_string(), property))
 }
-
-#[cfg(test)]
-mod tests;

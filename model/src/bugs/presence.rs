@@ -11,7 +11,7 @@ use crate::demos::{DemoResult, runs};
 
 /// Where a release of Kafka has shown a bug. The strongest evidence comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Setup {
+pub enum Setup {
     Cluster,
     ScriptedController,
     Classes,
@@ -47,7 +47,7 @@ impl fmt::Display for Setup {
 
 /// One reason to say that a release has a bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Evidence {
+pub enum Evidence {
     Model,
     Sources,
     Run(Setup, KafkaRelease),
@@ -77,7 +77,7 @@ impl fmt::Display for Evidence {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Presence {
+pub enum Presence {
     Present(Vec<Evidence>),
     /// With the reason.
     Absent(String, Option<Setup>),
@@ -105,7 +105,7 @@ impl Presence {
     }
 
     /// What the recorded runs of Kafka show.
-    pub(crate) fn recorded(finding: &Bug, release: KafkaRelease) -> Self {
+    pub fn recorded(finding: &Bug, release: KafkaRelease) -> Self {
         if let Some(feature) =
             release.missing_features().find(|feature| finding.features.contains(&feature.id.as_str()))
         {
@@ -148,7 +148,7 @@ impl Presence {
         if let Self::Present(evidence) = self { evidence } else { &[] }
     }
 
-    pub(crate) fn word(&self) -> &'static str {
+    pub fn word(&self) -> &'static str {
         match self {
             Self::Present(_) => "present",
             Self::Absent(..) => "absent",
@@ -181,7 +181,7 @@ impl Presence {
 type Shown = BTreeMap<String, Vec<KafkaRelease>>;
 
 /// True if the model of the release has the finding or the known limit, as `crate::record` has found.
-pub(crate) fn model_shows(name: &str, release: KafkaRelease) -> bool {
+pub fn model_shows(name: &str, release: KafkaRelease) -> bool {
     static SHOWN: LazyLock<Shown> = LazyLock::new(|| {
         serde_json::from_str(include_str!("../../data/results/presence.json")).expect("the results are valid")
     });

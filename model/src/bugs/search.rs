@@ -7,14 +7,14 @@ const SIMILAR: usize = 70;
 /// This many pairs are enough, however long the symptom is.
 const ENOUGH_PAIRS: usize = 6;
 
-pub(crate) struct Match {
-    pub(crate) bug: &'static Bug,
+pub struct Match {
+    pub bug: &'static Bug,
     /// The symptom that matches. Without one, the words are in the bug's text.
-    pub(crate) symptom: Option<&'static str>,
+    pub symptom: Option<&'static str>,
 }
 
 /// The best kind of match that some bug has: the text has a whole symptom, it resembles one, or it is in the bug's text.
-pub(crate) fn search(text: &str) -> Vec<Match> {
+pub fn search(text: &str) -> Vec<Match> {
     let query = words(text);
     let by_symptom = |fits: &dyn Fn(&str) -> bool| -> Vec<Match> {
         let mut all = Vec::new();

@@ -45,19 +45,19 @@ thread_local! {
 }
 
 #[derive(Clone)]
-pub(crate) struct Case {
-    pub(crate) question: Question,
-    pub(crate) config: ResolvedConfig,
+pub struct Case {
+    pub question: Question,
+    pub config: ResolvedConfig,
     /// The index of the violated property, or [`fair::PROPERTY`].
     pub(crate) property: usize,
-    pub(crate) path: Indices,
+    pub path: Indices,
     /// True if a search has shown that no shorter path exists within these bounds.
-    pub(crate) shortest: bool,
+    pub shortest: bool,
     script: Script,
 }
 
 impl Case {
-    pub(crate) fn property_id(&self) -> &'static str {
+    pub fn property_id(&self) -> &'static str {
         if self.is_stall() { fair::NAME } else { self.config.instance.properties()[self.property].id }
     }
 
@@ -70,18 +70,18 @@ impl Case {
     }
 
     /// True if the fair run after the path misses a goal. No search can find such a violation.
-    pub(crate) fn is_stall(&self) -> bool {
+    pub fn is_stall(&self) -> bool {
         self.property == fair::PROPERTY
     }
 
     /// The names of the events in the initial state, and then in each step up to the property's verdict.
-    pub(crate) fn events(&self) -> Vec<Vec<String>> {
+    pub fn events(&self) -> Vec<Vec<String>> {
         self.config.instance.events_on(&self.path, self.property)
     }
 
     /// True if the path has the finding's trigger, and the bounds meet its conditions. In a shrunk case, the bounds allow
     /// only what the path needs.
-    pub(super) fn fits(&self, finding: &'static Bug, events: &Steps) -> bool {
+    pub fn fits(&self, finding: &'static Bug, events: &Steps) -> bool {
         let value_of = |name: &str| self.config.bound(name).as_ref().map(text);
         let is_excepted = super::limits::is_excepted(self.config.model(), events);
         !is_excepted && trigger_of(finding).is_on(events) && terms::meet(finding.needs, &value_of)
@@ -93,29 +93,29 @@ impl Case {
 /// It repeats the violation's steps in other configurations, such as the same design with one fix or with smaller
 /// bounds, and sees whether the property still fails. Every [`Case`] that it returns violates its property in its own
 /// configuration.
-pub(crate) struct Diagnoser<'a> {
-    pub(crate) registry: &'a Registry,
+pub struct Diagnoser<'a> {
+    pub registry: &'a Registry,
     /// `states` limits each search. Without a deadline, the results are the same in every run.
-    pub(crate) limits: Limits,
+    pub limits: Limits,
     /// The keys that must keep their values.
-    pub(crate) pinned: Vec<String>,
+    pub pinned: Vec<String>,
     /// The story that the violation comes from. Only its runs can then refute a fix.
-    pub(crate) story: Option<&'a dyn StorySearch>,
+    pub story: Option<&'a dyn StorySearch>,
     /// False to name what the first experiments find, even on a bug's own steps or on a shorter way to a known cause.
-    pub(crate) uses_record: bool,
+    pub uses_record: bool,
     /// False while it diagnoses another violation on the path of the one in question.
-    pub(crate) weighs_other_harm: bool,
+    pub weighs_other_harm: bool,
 }
 
 /// A story, as the experiments need it.
-pub(crate) trait StorySearch: Sync {
+pub trait StorySearch: Sync {
     /// A run of the story that violates a property under the rules of `design`. The question has the story's bounds.
     fn violation(&self, diagnoser: &Diagnoser<'_>, design: &Question, property: usize) -> Option<(Question, Script)>;
 }
 
 impl<'a> Diagnoser<'a> {
     /// Its searches are short, and their results depend on neither the time nor the memory.
-    pub(crate) fn quick(registry: &'a Registry) -> Self {
+    pub fn quick(registry: &'a Registry) -> Self {
         let limits = Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() };
         Self { registry, limits, pinned: Vec::new(), story: None, uses_record: true, weighs_other_harm: true }
     }
@@ -126,7 +126,7 @@ impl<'a> Diagnoser<'a> {
     }
 
     /// Returns `None` if the question is invalid, or the script does not violate the property in it.
-    pub(crate) fn case(&self, question: Question, property: usize, script: &Script) -> Option<Case> {
+    pub fn case(&self, question: Question, property: usize, script: &Script) -> Option<Case> {
         let config =
             self.registry.configure(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
         let path = config.instance.follow(script, property)?;
@@ -135,13 +135,13 @@ impl<'a> Diagnoser<'a> {
     }
 
     /// The violation of the property with this id at which the path arrives.
-    pub(crate) fn case_at(&self, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Case> {
+    pub fn case_at(&self, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Case> {
         let (question, script) = (instance.question().clone(), instance.script(path));
         self.case(question, instance.find_property(property).ok()?, &script)
     }
 
     /// The same steps under another question.
-    pub(crate) fn moved(&self, case: &Case, question: Question) -> Option<Case> {
+    pub fn moved(&self, case: &Case, question: Question) -> Option<Case> {
         self.case(question, case.property, &case.script)
     }
 
@@ -157,7 +157,7 @@ impl<'a> Diagnoser<'a> {
     }
 
     /// True if the same steps still violate the property after the repairs.
-    pub(crate) fn survives<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
+    pub fn survives<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
         self.moved(case, repaired(&case.question, repairs)).is_some()
     }
 
@@ -186,7 +186,7 @@ impl<'a> Diagnoser<'a> {
     }
 
     /// The shortest violation, if an exhaustive search finds one within `limits`.
-    pub(crate) fn searched(&self, question: Question, property: usize, limits: &Limits) -> Option<Case> {
+    pub fn searched(&self, question: Question, property: usize, limits: &Limits) -> Option<Case> {
         let question = Question { walks: Some(Question::EXHAUSTIVE), ..question };
         (property != fair::PROPERTY).then(|| self.shortest(&question, property, limits).ok()?)?
     }
@@ -293,7 +293,7 @@ impl<'a> Diagnoser<'a> {
     }
 
     /// Drops the steps and lowers the bounds that the violation does not need.
-    pub(crate) fn lowered(&self, case: Case) -> Case {
+    pub fn lowered(&self, case: Case) -> Case {
         self.lowered_while(case, &|_| true)
     }
 
@@ -352,7 +352,7 @@ impl<'a> Diagnoser<'a> {
 }
 
 /// The values to try instead of `value`, starting with `least`.
-fn between(least: &Value, value: &Value) -> Vec<Value> {
+pub fn between(least: &Value, value: &Value) -> Vec<Value> {
     let mut values = Vec::from_iter((least != value).then(|| least.clone()));
     match (least, value) {
         (Value::Array(least), Value::Array(items)) => {
@@ -387,18 +387,4 @@ fn between(least: &Value, value: &Value) -> Vec<Value> {
     }
     values.dedup();
     values
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::between;
-
-    #[test]
-    fn a_value_for_all_brokers_can_drop_several_at_once() {
-        assert!(between(&json!([0, 0, 0, 0]), &json!([2, 2, 2, 2])).contains(&json!([2, 2, 0, 0])));
-        assert!(between(&json!([]), &json!(["A", "B", "C", "D"])).contains(&json!(["A", "B"])));
-        assert!(between(&json!([1, 0]), &json!([1, 0])).is_empty());
-    }
 }

@@ -12,12 +12,12 @@ use super::{Case, Cause, Diagnoser, Repair, rejected_in};
 
 /// What every command and report says about the cause of one violation.
 #[derive(Clone, Debug)]
-pub(crate) struct Diagnosis {
-    pub(crate) cause: Cause,
+pub struct Diagnosis {
+    pub cause: Cause,
     /// The bug of Kafka's history that the user's rules or mutant have brought back. The cause is still new in the design.
     pub(super) undone: Option<Cause>,
     /// True if the cause is a bug that came after the design's release. That release is then not blamed for it.
-    pub(crate) came_later: bool,
+    pub came_later: bool,
     /// The name of the violated property.
     pub(crate) property: &'static str,
 }
@@ -29,11 +29,11 @@ impl Diagnosis {
     }
 
     /// The finding, bug, limit or permission that a report may name.
-    pub(crate) fn known(&self) -> Option<&Cause> {
+    pub fn known(&self) -> Option<&Cause> {
         self.undone.as_ref().or(Some(&self.cause).filter(|cause| !cause.is_new() && !self.came_later))
     }
 
-    pub(crate) fn kafka_bug(&self) -> Option<&'static Bug> {
+    pub fn kafka_bug(&self) -> Option<&'static Bug> {
         self.known()?.kafka_bug()
     }
 }
@@ -42,7 +42,7 @@ impl Diagnoser<'_> {
     /// Names the cause. Unless it is on record, the experiments first shrink the path and all bounds, even pinned ones,
     /// because a property can have several causes within large bounds. A known cause must also fit the path as it was
     /// given, which is the one that the user sees.
-    pub(crate) fn diagnose(&self, case: &Case) -> Diagnosis {
+    pub fn diagnose(&self, case: &Case) -> Diagnosis {
         let cause = self.recorded(case).filter(|_| self.uses_record).unwrap_or_else(|| {
             let cause = self.single_cause(case);
             if cause.is_new() {

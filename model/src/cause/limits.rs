@@ -30,7 +30,7 @@ pub(super) fn is_beyond_known_harm(config: &ResolvedConfig, id: &'static str) ->
 }
 
 /// The limits that can do the case's harm, that have its rules, and whose events are on its path.
-pub(crate) fn fitting_limits(case: &Case) -> impl Iterator<Item = &'static Bug> {
+pub fn fitting_limits(case: &Case) -> impl Iterator<Item = &'static Bug> {
     let property = case.property_name();
     let path = case.events();
     let has = |(key, value): (&str, &str)| {

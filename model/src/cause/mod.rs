@@ -17,16 +17,14 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
-mod case;
+pub(crate) mod case;
 mod diagnosis;
-mod limits;
+pub(crate) mod limits;
 mod mistake;
 mod progress;
 mod rejected;
-mod repair;
-#[cfg(test)]
-mod tests;
-mod trigger;
+pub(crate) mod repair;
+pub(crate) mod trigger;
 mod words;
 
 use fencepost_bugs::Bug;
@@ -47,7 +45,7 @@ pub(crate) use words::{CauseKeys, Length};
 use fencepost_bugs::KafkaRelease;
 
 #[derive(Clone, Debug)]
-pub(crate) enum Cause {
+pub enum Cause {
     /// The finding's own fix removes the violation, and the path has its trigger and meets its conditions.
     Finding(&'static Bug),
     /// The design is a Kafka release with this bug, and the change that stands for Kafka's later fix removes the violation.
@@ -63,7 +61,7 @@ pub(crate) enum Cause {
     Unknown,
 }
 
-pub(crate) fn trigger_of(bug: &Bug) -> Trigger<'_, &'static str> {
+pub fn trigger_of(bug: &Bug) -> Trigger<'_, &'static str> {
     Trigger(&bug.trigger)
 }
 
@@ -82,7 +80,7 @@ fn plain_limit(case: &Case) -> Option<&'static Bug> {
 }
 
 impl Cause {
-    pub(crate) fn repair(&self) -> Option<Repair> {
+    pub fn repair(&self) -> Option<Repair> {
         match self {
             Self::Finding(finding) => Repair::of(finding),
             Self::Design(repair) | Self::FixedInKafka(_, repair) => Some(repair.clone()),
@@ -96,11 +94,11 @@ impl Cause {
     }
 
     /// Like [`Self::finding`], but also the finding that a known limit stands for. Reports name this one.
-    pub(crate) fn reported_finding(&self) -> Option<&'static Bug> {
+    pub fn reported_finding(&self) -> Option<&'static Bug> {
         self.finding().or_else(|| self.limit()?.reporting_finding())
     }
 
-    pub(crate) fn kafka_bug(&self) -> Option<&'static Bug> {
+    pub fn kafka_bug(&self) -> Option<&'static Bug> {
         if let Self::FixedInKafka(bug, _) = self { Some(bug) } else { None }
     }
 
@@ -111,7 +109,7 @@ impl Cause {
         bug_on_path(own.filter(|bug| repair.removes(bug, &case.config)), case).is_some()
     }
 
-    pub(crate) fn limit(&self) -> Option<&'static Bug> {
+    pub fn limit(&self) -> Option<&'static Bug> {
         if let Self::Limit(limit) = self { Some(limit) } else { None }
     }
 
@@ -119,7 +117,7 @@ impl Cause {
         if let Self::Permitted(when) = self { Some(when) } else { None }
     }
 
-    pub(crate) fn is_new(&self) -> bool {
+    pub fn is_new(&self) -> bool {
         matches!(self, Self::Design(_) | Self::Several | Self::Unknown)
     }
 
@@ -195,7 +193,7 @@ impl Cause {
 impl Diagnoser<'_> {
     /// Shrinks and attributes a violation. Lower bounds can bring about a known cause that the violation did not have, as
     /// when they remove a setting that a handler ignores. It is then shrunk only as far as that cause stays away.
-    pub(crate) fn lowered_with_cause(&self, found: &Case) -> (Cause, Case) {
+    pub fn lowered_with_cause(&self, found: &Case) -> (Cause, Case) {
         let mut foreign = Vec::<Cause>::new();
         loop {
             let lowered = self.lowered_while(found.clone(), &|other| foreign.iter().all(|cause| !cause.fits(other)));
@@ -246,7 +244,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    fn single_cause(&self, case: &Case) -> Cause {
+    pub fn single_cause(&self, case: &Case) -> Cause {
         // A Kafka feature that is off must stay off, or the shrunk path could meet the conditions of another finding.
         let features_off = case.config.bounds.iter().filter(|key| key.kafka_name.is_some() && key.value == false);
         let diagnoser = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..self.quickened() };

@@ -14,7 +14,7 @@ use indexmap::IndexMap;
 use fencepost_bugs::KafkaRelease;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Repair {
+pub enum Repair {
     /// Removes the planted bug with this name.
     Mutant(String),
     /// Runs the baseline program instead of this one.
@@ -28,7 +28,7 @@ pub(crate) enum Repair {
 }
 
 impl Repair {
-    pub(crate) fn rule(key: &str, value: &str) -> Self {
+    pub fn rule(key: &str, value: &str) -> Self {
         Self::Rule { key: key.to_owned(), value: value.to_owned(), with: Vec::new() }
     }
 
@@ -39,7 +39,7 @@ impl Repair {
     }
 
     /// The whole change that fixes the bug. `None` if no model has one.
-    pub(crate) fn of(bug: &Bug) -> Option<Self> {
+    pub fn of(bug: &Bug) -> Option<Self> {
         bug.mutant.map(|mutant| Self::Mutant(mutant.to_owned())).or_else(|| Self::of_rules(bug.fixed_rules()))
     }
 
@@ -178,7 +178,7 @@ impl fmt::Display for Repair {
 }
 
 /// Applies repairs. Of two that change the same rule, the later one wins.
-pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item = &'a Repair>) -> Question {
+pub fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item = &'a Repair>) -> Question {
     let mut question = question.clone();
     for repair in repairs {
         match repair {

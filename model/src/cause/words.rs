@@ -111,7 +111,7 @@ impl CauseKeys {
 
 impl Cause {
     /// Its name in a hunt. A cause without one takes that of the violated property.
-    pub(crate) fn name(&self, property: &str) -> String {
+    pub fn name(&self, property: &str) -> String {
         match self {
             Self::Finding(finding) => finding.name.to_owned(),
             Self::FixedInKafka(bug, _) => bug.name.to_owned(),

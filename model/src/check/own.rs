@@ -58,7 +58,7 @@ pub(crate) struct Expected {
 
 /// A harm that the user accepts, but only with this cause.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Accepted {
+pub struct Accepted {
     /// The name of a property, or of a harm that no property describes.
     pub(crate) harm: String,
     pub(crate) cause: String,

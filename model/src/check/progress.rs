@@ -125,14 +125,14 @@ impl Watcher for Bars {
 }
 
 /// One line every few seconds, for a log.
-pub(crate) struct Periodic(Mutex<Tally>);
+pub struct Periodic(Mutex<Tally>);
 
-struct Tally {
-    start: Instant,
-    due: Instant,
-    done: usize,
-    all: usize,
-    unique: BTreeMap<usize, u64>,
+pub struct Tally {
+    pub start: Instant,
+    pub due: Instant,
+    pub done: usize,
+    pub all: usize,
+    pub unique: BTreeMap<usize, u64>,
 }
 
 const PERIOD: Duration = Duration::from_secs(5);
@@ -143,7 +143,7 @@ impl Tally {
         format!("[{} of {}]", self.done, counted(self.all, "configuration", "configurations"))
     }
 
-    fn line(&mut self, now: Instant, run: usize, name: &str, progress: Progress) -> Option<String> {
+    pub fn line(&mut self, now: Instant, run: usize, name: &str, progress: Progress) -> Option<String> {
         self.unique.insert(run, progress.unique);
         (now >= self.due).then(|| {
             self.due = now + PERIOD;
@@ -156,7 +156,7 @@ impl Tally {
 }
 
 impl Periodic {
-    pub(crate) fn since(start: Instant) -> Self {
+    pub fn since(start: Instant) -> Self {
         Self(Mutex::new(Tally { start, due: start + PERIOD, done: 0, all: 0, unique: BTreeMap::new() }))
     }
 
@@ -165,7 +165,7 @@ impl Periodic {
         let _ = writeln!(std::io::stderr(), "{} {line}", self.tally().finished());
     }
 
-    fn tally(&self) -> std::sync::MutexGuard<'_, Tally> {
+    pub fn tally(&self) -> std::sync::MutexGuard<'_, Tally> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -216,28 +216,5 @@ fn short_float(number: f64) -> String {
         format!("{:.0}k", number / 1e3)
     } else {
         format!("{number:.0}")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_log_gets_one_line_per_period_even_if_nothing_finishes() {
-        let start = Instant::now();
-        let watcher = Periodic::since(start);
-        let prints = |second: &u64| {
-            watcher.tally().line(start + Duration::from_secs(*second), 0, "a", Progress::default()).is_some()
-        };
-        assert_eq!((0..18).filter(prints).collect::<Vec<_>>(), [5, 10, 15]);
-    }
-
-    #[test]
-    fn a_line_says_what_it_counts() {
-        let start = Instant::now();
-        let mut tally = Tally { start, due: start, done: 1, all: 3, unique: BTreeMap::new() };
-        let line = tally.line(start, 0, "a", Progress::default()).expect("the line is due");
-        assert!(line.starts_with("[1 of 3 configurations] 0 states"), "{line}");
     }
 }

@@ -12,7 +12,7 @@ use crate::cause::Case;
 )]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Effect {
+pub enum Effect {
     Fixed,
     Added,
     Unchanged,
@@ -21,7 +21,7 @@ pub(crate) enum Effect {
 
 /// What the experiments have shown about a violation on the other side.
 #[derive(Clone)]
-pub(crate) enum Presence {
+pub enum Presence {
     /// The same steps or events violate the property there, or other steps with the same cause in the same bounds.
     Same(Case),
     /// Other bounds have the cause there. That leaves a violation of the design unchanged only if its settings alone
@@ -43,15 +43,15 @@ pub(crate) enum Presence {
 
 /// An entry's comparison with the other side.
 #[derive(Clone)]
-pub(crate) struct Compared {
-    pub(crate) effect: Effect,
-    pub(crate) presence: Presence,
+pub struct Compared {
+    pub effect: Effect,
+    pub presence: Presence,
     /// True for an added violation whose cause the baseline has after other events or in other bounds.
-    pub(crate) is_sooner: bool,
+    pub is_sooner: bool,
     /// The other side within the entry's bounds, unless its settings rule those out.
-    pub(crate) other: Option<ResolvedConfig>,
+    pub other: Option<ResolvedConfig>,
     /// For a fixed or added violation, the step at which the two runs part, and how they differ there.
-    pub(crate) parting: Option<(usize, String)>,
+    pub parting: Option<(usize, String)>,
 }
 
 impl Compared {

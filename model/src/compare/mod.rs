@@ -14,9 +14,9 @@
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
 mod behaviour;
-mod effect;
+pub(crate) mod effect;
 mod events;
-mod presence;
+pub(crate) mod presence;
 
 use fencepost_engine::comparison::{Harm, Timing};
 use fencepost_engine::limits::{Limits, StopReason};

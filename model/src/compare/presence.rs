@@ -10,7 +10,7 @@ use crate::cause::{Case, Diagnoser, Diagnosis, Repair, repaired};
 
 /// Why an experiment is undecided.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum Doubt {
+pub enum Doubt {
     #[error("the search of its bounds was too large for this effort")]
     TooLarge,
     #[error("the comparison of its events was too large for this effort")]

@@ -50,7 +50,7 @@ pub(super) fn serve(listener: TcpListener, address: &str, reply: &mut dyn FnMut(
 
 /// Returns true for a request from another site's page. The `Origin` header reveals that, or the `Host` header does
 /// after DNS rebinding.
-fn is_foreign(host: Option<&str>, origin: Option<&str>, own_name: Option<&str>) -> bool {
+pub fn is_foreign(host: Option<&str>, origin: Option<&str>, own_name: Option<&str>) -> bool {
     let is_local = |name: &str| {
         name.parse::<IpAddr>().is_ok() || name.rsplit('.').next() == Some("localhost") || Some(name) == own_name
     };
@@ -63,26 +63,4 @@ fn is_foreign(host: Option<&str>, origin: Option<&str>, own_name: Option<&str>) 
 fn host_name(address: &str) -> String {
     let name = address.rsplit_once(':').filter(|(_, port)| !port.ends_with(']')).map_or(address, |(name, _)| name);
     name.trim_matches(['[', ']']).to_ascii_lowercase()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::is_foreign;
-
-    #[test]
-    fn only_requests_of_another_site_are_foreign() {
-        for (host, origin, foreign) in [
-            ("127.0.0.1:3000", None, false),
-            ("[::1]:3000", Some("http://[::1]:3000"), false),
-            ("LocalHost", None, false),
-            ("mine:3000", None, false),
-            ("example.test:3000", Some("http://example.test:3000"), true),
-            ("localhost.example.test", None, true),
-            ("localhost:3000", Some("http://localhost:8080"), true),
-            ("localhost:3000", Some("null"), true),
-        ] {
-            assert_eq!(is_foreign(Some(host), origin, Some("mine")), foreign, "{host} {origin:?}");
-        }
-        assert!(!is_foreign(Some("example.test"), None, None), "a server on another interface has unknown names");
-    }
 }

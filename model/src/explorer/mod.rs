@@ -12,7 +12,7 @@ pub(crate) mod address;
 pub(crate) mod annotations;
 pub(crate) mod backend;
 pub(crate) mod catalogue;
-mod http;
+pub(crate) mod http;
 mod index;
 pub(crate) mod manual;
 pub(crate) mod own;

@@ -11,21 +11,21 @@ use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Boundary {
+pub struct Boundary {
     /// The rule, and the comparison that is at its boundary.
-    pub(super) about: String,
-    pub(super) configuration: String,
+    pub about: String,
+    pub configuration: String,
     /// The property that fails if the comparison is off by one.
-    pub(super) property: String,
+    pub property: String,
     /// The steps that the right model can take, which include the comparison.
-    steps: Vec<String>,
+    pub steps: Vec<String>,
     /// The further steps that only the mistake makes possible.
     #[serde(default)]
     then: Vec<String>,
 }
 
 impl Boundary {
-    pub(super) fn all(protocol: &str) -> Vec<Self> {
+    pub fn all(protocol: &str) -> Vec<Self> {
         let mut all: Vec<Self> = yaml::from_checked_str(include_str!("../../data/hunt/paths/boundaries.yaml"))
             .expect("the built-in boundaries are valid");
         all.retain(|one| Name::of(&one.configuration).protocol == protocol);
@@ -33,7 +33,7 @@ impl Boundary {
     }
 
     /// The path in its own configuration, as far as the model offers its steps. Is `None` if it ends within `steps`.
-    pub(super) fn path(&self, config: &ResolvedConfig) -> Option<Indices> {
+    pub fn path(&self, config: &ResolvedConfig) -> Option<Indices> {
         let mut path = Indices(vec![0]);
         for step in self.steps.iter().chain(&self.then) {
             let offered = config.instance.next_actions(&path).ok()?;
@@ -41,28 +41,5 @@ impl Boundary {
             path.0.push(index);
         }
         (path.steps() >= self.steps.len()).then_some(path)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::embedded::MODELS;
-    use fencepost_registry::Registry;
-    use fencepost_registry::config::Question;
-
-    /// A path that stops earlier or goes further has met other offsets or epochs than those that it was stored for.
-    #[test]
-    fn the_model_takes_exactly_the_steps_of_each_boundary_and_violates_nothing() {
-        let registry = Registry::shipped();
-        for boundary in MODELS.iter().flat_map(|model| Boundary::all(model.name())) {
-            let Boundary { about, configuration, property, steps, .. } = &boundary;
-            let config = registry.configure(&Question::parse(configuration).expect("a name")).expect("valid");
-            let property = config.instance.find_property(property).expect("a property");
-            let path = boundary.path(&config).filter(|path| path.steps() == steps.len());
-            let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/data/hunt/README.md"));
-            let model = &config.instance;
-            assert_eq!(model.follow(&model.script(&path), property), None, "{about}");
-        }
     }
 }

@@ -149,7 +149,7 @@ impl fmt::Display for Tally {
 
 #[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-pub(crate) struct Coverage {
+pub struct Coverage {
     pub(super) sizes: Vec<Size>,
     /// The number of combinations with one fault, and with two.
     pub(super) possible: [usize; 2],
@@ -171,7 +171,7 @@ pub(crate) struct Coverage {
     /// The configurations in which a comparison of equal events was due, and which were too large for it.
     pub(super) costs_not_compared: BTreeSet<String>,
     /// `None` if the hunt had no such comparison to make.
-    pub(super) equal_events: Option<Covered>,
+    pub equal_events: Option<Covered>,
     pub(super) stored_paths: StoredPaths,
     occurred: Vec<String>,
     not_checked: Vec<String>,

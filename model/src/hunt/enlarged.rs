@@ -16,7 +16,7 @@ const SETTLES: &str = "settles";
 /// The same violation under `question`, if that lowers none of its bounds and a variation of its steps leads there.
 ///
 /// It may raise the budgets that are not pinned: a longer retention needs more time, and a further replica more outages.
-pub(super) fn enlarged(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
+pub fn enlarged(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
     let large = diagnoser.registry.configure(question).ok()?;
     let is_lower =
         |(old, new): (&About, &About)| numbers(old).into_iter().zip(numbers(new)).any(|(old, new)| new < old);

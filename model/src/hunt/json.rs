@@ -114,7 +114,7 @@ impl HuntReport {
 #[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are keys of a stored format")]
-pub(crate) struct HuntVerdict {
+pub struct HuntVerdict {
     /// The name of the design within the counterexample's bounds.
     pub(crate) configuration: String,
     /// The id of the violated property.
@@ -140,7 +140,7 @@ pub(crate) struct HuntVerdict {
     /// True if no shorter path exists within these bounds.
     pub(crate) shortest: bool,
     /// Set for endless work, which no state of the path shows.
-    pub(crate) stall: Option<Stall>,
+    pub stall: Option<Stall>,
     /// The command that shows the steps.
     pub(crate) command: String,
     /// What the user's change does to it.
@@ -179,7 +179,7 @@ pub(crate) struct HuntVerdict {
 }
 
 impl HuntVerdict {
-    pub(crate) fn of(entry: &Entry, fails: bool) -> Self {
+    pub fn of(entry: &Entry, fails: bool) -> Self {
         let case = &entry.case;
         let instance = &case.config.instance;
         let compared = entry.compared.as_ref();

@@ -22,13 +22,13 @@ const OPENING_KINDS: usize = 3;
 pub(super) type Point = (usize, Vec<usize>);
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Rung {
-    pub(super) point: Point,
-    pub(super) estimate: Duration,
+pub struct Rung {
+    pub point: Point,
+    pub estimate: Duration,
     /// True if the search must apply the fixes of all causes that were found.
-    pub(super) all_fixes: bool,
+    pub all_fixes: bool,
     /// True if the search has run out of time before. It has already shown that there is no short violation.
-    pub(super) late: bool,
+    pub late: bool,
 }
 
 fn is_in_opening((size, levels): &Point) -> bool {
@@ -36,7 +36,7 @@ fn is_in_opening((size, levels): &Point) -> bool {
 }
 
 impl Rung {
-    pub(super) fn time(&self) -> Duration {
+    pub fn time(&self) -> Duration {
         (GROWTH * self.estimate).max(LEAST_TIME)
     }
 }
@@ -75,7 +75,7 @@ impl Queue {
     }
 }
 
-pub(super) struct Ladder {
+pub struct Ladder {
     /// The number of levels of each fault.
     levels: Vec<usize>,
     /// One queue per size.
@@ -87,7 +87,7 @@ pub(super) struct Ladder {
 }
 
 impl Ladder {
-    pub(super) fn new(sizes: usize, levels: Vec<usize>) -> Self {
+    pub fn new(sizes: usize, levels: Vec<usize>) -> Self {
         let waiting = vec![Queue::default(); sizes];
         let mut ladder =
             Self { levels, waiting, opening: Queue::default(), running: Vec::new(), exhausted: BTreeMap::new() };
@@ -103,7 +103,7 @@ impl Ladder {
     }
 
     /// Adds a search, or returns one that must run again.
-    pub(super) fn add(&mut self, rung: Rung) {
+    pub fn add(&mut self, rung: Rung) {
         self.skip(&rung);
         self.queue_of(&rung).push(rung);
     }
@@ -113,29 +113,29 @@ impl Ladder {
     }
 
     /// Like [`Self::take`], but only from the opening.
-    pub(super) fn take_opening(&mut self) -> Option<Rung> {
+    pub fn take_opening(&mut self) -> Option<Rung> {
         let rung = self.opening.pop()?;
         self.running.push(rung.point.clone());
         Some(rung)
     }
 
-    pub(super) fn take(&mut self) -> Option<Rung> {
+    pub fn take(&mut self) -> Option<Rung> {
         let queues = std::iter::once(&mut self.opening).chain(&mut self.waiting);
         let rung = queues.filter(|queue| !queue.is_empty()).min_by_key(|queue| queue.spent)?.pop()?;
         self.running.push(rung.point.clone());
         Some(rung)
     }
 
-    pub(super) fn charge(&mut self, rung: &Rung, time: Duration) {
+    pub fn charge(&mut self, rung: &Rung, time: Duration) {
         self.queue_of(rung).spent += time;
     }
 
     /// Gives up a search whose bounds are invalid, together with those that include its faults.
-    pub(super) fn skip(&mut self, rung: &Rung) {
+    pub fn skip(&mut self, rung: &Rung) {
         self.running.retain(|point| *point != rung.point);
     }
 
-    pub(super) fn finish(&mut self, rung: &Rung, time: Duration) {
+    pub fn finish(&mut self, rung: &Rung, time: Duration) {
         self.skip(rung);
         self.exhausted.insert(rung.point.clone(), time);
         let (size, levels) = &rung.point;
@@ -156,71 +156,22 @@ impl Ladder {
         }
     }
 
-    pub(super) fn is_done(&self) -> bool {
+    pub fn is_done(&self) -> bool {
         (0..self.waiting.len()).all(|size| self.is_complete(size))
     }
 
     /// True if every valid combination of faults is exhausted for this size.
-    pub(super) fn is_complete(&self, size: usize) -> bool {
+    pub fn is_complete(&self, size: usize) -> bool {
         let is_open = size == 0 && !self.opening.is_empty();
         !is_open && self.waiting[size].is_empty() && self.running.iter().all(|point| point.0 != size)
     }
 
     /// True if every valid combination of the opening is exhausted.
-    pub(super) fn has_finished_opening(&self) -> bool {
+    pub fn has_finished_opening(&self) -> bool {
         self.opening.is_empty() && !self.running.iter().any(is_in_opening)
     }
 
-    pub(super) fn exhausted(&self) -> impl Iterator<Item = &Point> {
+    pub fn exhausted(&self) -> impl Iterator<Item = &Point> {
         self.exhausted.keys()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_combination_waits_for_all_its_subsets() {
-        let mut ladder = Ladder::new(1, vec![1, 2]);
-        let mut order = Vec::new();
-        while let Some(rung) = ladder.take() {
-            order.push(rung.point.1.clone());
-            if rung.point.1 == [0, 2] {
-                assert!(!ladder.is_complete(0));
-                ladder.skip(&rung);
-            } else {
-                ladder.finish(&rung, Duration::ZERO);
-            }
-        }
-        assert_eq!(order, [[0, 0], [0, 1], [1, 0], [1, 1], [0, 2]]);
-        assert!(ladder.is_done());
-    }
-
-    #[test]
-    fn the_opening_has_every_set_of_up_to_three_kinds_on_the_first_size() {
-        let mut ladder = Ladder::new(2, vec![2; 6]);
-        while let Some(rung) = ladder.take_opening() {
-            assert!(!ladder.has_finished_opening());
-            ladder.finish(&rung, Duration::ZERO);
-        }
-        assert_eq!(ladder.exhausted().count(), 1 + 6 + 15 + 20);
-        assert!(ladder.has_finished_opening() && !ladder.is_complete(0));
-    }
-
-    #[test]
-    fn a_slow_single_fault_does_not_wait_for_all_the_fast_sets() {
-        let (mut ladder, slow) = (Ladder::new(1, vec![1; 25]), Duration::from_millis(500));
-        for _ in 0..1000 {
-            let rung = ladder.take().expect("there are millions of sets");
-            let needed = if rung.point.1[0] == 1 { slow } else { Duration::from_millis(5) };
-            ladder.charge(&rung, needed.min(rung.time()));
-            if needed <= rung.time() {
-                ladder.finish(&rung, needed);
-            } else {
-                ladder.add(Rung { estimate: rung.time(), late: true, ..rung });
-            }
-        }
-        assert!(ladder.exhausted().any(|point| point.1[0] == 1));
     }
 }

@@ -31,29 +31,27 @@
 //! | `json` | the result as JSON |
 
 mod baseline;
-mod boundaries;
+pub(crate) mod boundaries;
 mod coverage;
 mod covered;
 mod differences;
-mod enlarged;
-mod equal_events;
+pub(crate) mod enlarged;
+pub(crate) mod equal_events;
 pub(crate) mod json;
-mod ladder;
-#[cfg(test)]
-mod laws;
+pub(crate) mod ladder;
 mod naming;
 pub(crate) mod patch;
 mod permitted;
-mod plan;
+pub(crate) mod plan;
 pub(crate) mod report;
-mod result;
+pub(crate) mod result;
 mod review;
 mod schedule;
 mod searches;
-mod side;
+pub(crate) mod side;
 mod stalls;
-mod stored;
-mod triage;
+pub(crate) mod stored;
+pub(crate) mod triage;
 mod untested;
 
 use std::collections::HashSet;
@@ -95,34 +93,27 @@ const REVIEW_SHARE: u32 = 2;
 type Progress<'a> = dyn FnMut(&str, &[Entry]) + 'a;
 
 #[derive(Clone, Default)]
-pub(crate) struct Options {
-    pub(crate) seed: u64,
-    pub(crate) threads: usize,
-    pub(crate) limits: Limits,
+pub struct Options {
+    pub seed: u64,
+    pub threads: usize,
+    pub limits: Limits,
     /// The counted work after which the hunt ends. The deadline of `limits` then cuts it short.
-    pub(crate) effort: Option<Duration>,
-    pub(crate) replays_stored: bool,
+    pub effort: Option<Duration>,
+    pub replays_stored: bool,
     /// The hunt ends as soon as an entry has this name, or, for `new`, as soon as a cause is new.
-    pub(crate) until: Option<String>,
+    pub until: Option<String>,
     /// Without it, a comparison fails for what is new, and any other hunt for every cause.
-    pub(crate) fail_on: Option<FailOn>,
+    pub fail_on: Option<FailOn>,
     /// The harms that are not new, because the user accepts them.
-    pub(crate) accepted: Vec<Accepted>,
+    pub accepted: Vec<Accepted>,
     /// True if a loss that the pinned settings permit fails the hunt, unless it is expected.
-    pub(crate) refuses_losses: bool,
+    pub refuses_losses: bool,
     /// The keys of the faults that need not occur, and of the rules that need not take effect.
-    pub(crate) untested: Vec<String>,
+    pub untested: Vec<String>,
     /// The pins with which a second hunt of the design follows.
-    pub(crate) further_events: Vec<(String, String)>,
+    pub further_events: Vec<(String, String)>,
     /// True for that second hunt. The first has had the time to decide most fixes.
-    pub(crate) is_second: bool,
-}
-
-#[cfg(test)]
-impl Options {
-    pub(crate) fn with_effort(seconds: u64) -> Self {
-        Self { threads: 1, effort: Some(Duration::from_secs(seconds)), replays_stored: true, ..Self::default() }
-    }
+    pub is_second: bool,
 }
 
 fn add_runs<'e>(entries: impl Iterator<Item = &'e mut Entry>, costs: &mut [Cost]) {
@@ -135,17 +126,11 @@ fn add_runs<'e>(entries: impl Iterator<Item = &'e mut Entry>, costs: &mut [Cost]
     }
 }
 
-/// The keys that break Kafka's assumptions, and that a hunt therefore does not raise.
-#[cfg(test)]
-pub(crate) fn keys_that_are_off(config: &ResolvedConfig) -> Vec<String> {
-    Plan::new(config, &[], &|_| true).off.into_keys().collect()
-}
-
 /// The search of one design in many bounds, and the state that its threads share.
 ///
 /// [`Self::run`] consumes it, and returns one entry per cause. No search changes a key that the user has pinned or
 /// undoes one of the user's rules. With an effort, the result depends only on the question and the seed.
-pub(crate) struct Hunt<'a> {
+pub struct Hunt<'a> {
     /// The design and the pinned keys, with the least bounds.
     question: Question,
     /// The same on the first size, with the rules as the user wrote them.
@@ -157,11 +142,11 @@ pub(crate) struct Hunt<'a> {
     is_fixed_variant: bool,
     /// The hunt of the design without the user's changes, if it has any.
     baseline: Option<Box<Self>>,
-    plan: Plan,
+    pub plan: Plan,
     stored: Arc<[Stored]>,
     repairs: Vec<Repair>,
     diagnoser: Diagnoser<'a>,
-    options: Options,
+    pub options: Options,
     /// The own names of the causes or the property that `until` selects.
     wanted: Vec<String>,
     /// The limits of the searches. The hunt sets their flag to end them.
@@ -186,7 +171,7 @@ struct Work {
 
 impl<'a> Hunt<'a> {
     /// The bounds in `question` are pinned.
-    pub(crate) fn new(registry: &'a Registry, question: Question, options: Options) -> Result<Self, QuestionError> {
+    pub fn new(registry: &'a Registry, question: Question, options: Options) -> Result<Self, QuestionError> {
         let mut hunt = Self::alone(registry, question.clone(), options, None)?;
         let baseline = Question { is_unpatched: hunt.design.is_patched, ..baseline_of(&question, &hunt.design) };
         let base = question.base;
@@ -199,7 +184,7 @@ impl<'a> Hunt<'a> {
         Ok(hunt)
     }
 
-    fn set_baseline(&mut self, question: Question) -> Result<(), QuestionError> {
+    pub fn set_baseline(&mut self, question: Question) -> Result<(), QuestionError> {
         let (now, effort) = (Instant::now(), self.options.effort.map(|effort| effort / BASELINE_SHARE));
         let options = Options { effort, until: None, ..self.options.clone() };
         let mut baseline = Self::alone(self.diagnoser.registry, question, options, Some(Arc::clone(&self.stored)))?;
@@ -215,7 +200,7 @@ impl<'a> Hunt<'a> {
         Ok(())
     }
 
-    fn alone(
+    pub fn alone(
         registry: &'a Registry,
         mut question: Question,
         options: Options,
@@ -312,7 +297,7 @@ impl<'a> Hunt<'a> {
     }
 
     /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
-    pub(crate) fn run(self, label: Label, progress: &mut Progress<'_>) -> HuntResult {
+    pub fn run(self, label: Label, progress: &mut Progress<'_>) -> HuntResult {
         let start = self.created;
         let has_found_wanted = self.watch(start, progress);
         if let Some(baseline) = self.baseline.as_ref().filter(|_| !has_found_wanted && self.work().cut.is_none()) {
@@ -402,7 +387,7 @@ impl<'a> Hunt<'a> {
     }
 
     /// The violations of the user's own design.
-    fn entries(&self) -> Vec<Entry> {
+    pub fn entries(&self) -> Vec<Entry> {
         let found = self.found();
         let reported = |entry: &Entry| Entry {
             properties: found.properties_of(entry),

@@ -19,7 +19,7 @@ const USUAL_PRICES: Prices = Prices { successor_ns: 400, diagram_ns: 80, step_ns
 /// Keys and their new values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct Change(pub(crate) Vec<(String, String)>);
+pub struct Change(pub Vec<(String, String)>);
 
 impl TryFrom<String> for Change {
     type Error = String;
@@ -37,7 +37,7 @@ impl Change {
     }
 
     /// Adds `other`. Of two numbers for one key, the larger wins.
-    pub(super) fn with(mut self, other: &Self) -> Self {
+    pub fn with(mut self, other: &Self) -> Self {
         for (key, value) in &other.0 {
             match self.0.iter_mut().find(|(known, _)| known == key) {
                 Some((_, old)) if old.parse::<u8>().is_ok_and(|old| value.parse().is_ok_and(|new: u8| new < old)) => {}
@@ -48,7 +48,7 @@ impl Change {
         self
     }
 
-    pub(crate) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         self.0.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ")
     }
 }
@@ -71,25 +71,25 @@ pub(crate) fn more_events(protocol: &str) -> Vec<(String, String)> {
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(super) struct Plan {
-    smallest: Change,
+pub struct Plan {
+    pub smallest: Change,
     /// After [`Plan::new`], the first is the smallest size.
-    pub(super) sizes: Vec<Change>,
-    pub(super) large: Vec<Change>,
-    pub(super) probes: Vec<Change>,
-    pub(super) long_probes: Vec<Change>,
-    pub(super) compared_sizes: Vec<Change>,
-    pub(super) compared_probes: Vec<Change>,
+    pub sizes: Vec<Change>,
+    pub large: Vec<Change>,
+    pub probes: Vec<Change>,
+    pub long_probes: Vec<Change>,
+    pub compared_sizes: Vec<Change>,
+    pub compared_probes: Vec<Change>,
     /// The numbers that describe the cluster or its start, besides those of `sized_by` and `fixed`.
     shape: Vec<String>,
     sized_by: Vec<String>,
     /// For a pinned `KEY=VALUE`, the change without which that value has no effect.
     raises: IndexMap<String, Change>,
-    pub(super) faults: IndexMap<String, Vec<Change>>,
-    pub(super) off: IndexMap<String, String>,
+    pub faults: IndexMap<String, Vec<Change>>,
+    pub off: IndexMap<String, String>,
     more_events: Change,
     /// The keys that permit a loss. After [`Plan::new`], only those that the user has switched on.
-    pub(super) permits: IndexMap<String, Permit>,
+    pub permits: IndexMap<String, Permit>,
     fixed: Vec<String>,
     prices: Option<Prices>,
 }
@@ -97,18 +97,18 @@ pub(super) struct Plan {
 /// The loss that a setting permits.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Permit {
+pub struct Permit {
     /// The words of the condition that the setting can leave.
-    pub(super) when: String,
+    pub when: String,
     /// The name of the property that shows the loss.
-    pub(super) property: String,
+    pub property: String,
     /// Sets of faults that can lead to it.
-    pub(super) with: Vec<Change>,
+    pub with: Vec<Change>,
 }
 
 impl Plan {
     /// The plan for a protocol, without the keys in `pins`. `is_valid` tells if a size is valid with those.
-    pub(super) fn new(config: &ResolvedConfig, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
+    pub fn new(config: &ResolvedConfig, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
         let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
         let mut plan = Self::stored(config.model()).unwrap_or_else(|| Self::of_keys(&config.bounds));
         if config.is_patched {
@@ -190,16 +190,16 @@ impl Plan {
         self.sizes.iter().chain(&self.large).chain(self.faults.values().flatten()).any(|one| one.0.contains(pair))
     }
 
-    pub(super) fn prices(&self) -> Prices {
+    pub fn prices(&self) -> Prices {
         self.prices.unwrap_or(USUAL_PRICES)
     }
 
-    fn stored(protocol: &str) -> Option<Self> {
+    pub fn stored(protocol: &str) -> Option<Self> {
         Some(yaml::from_str(Model::named(protocol)?.plan).expect("the built-in plans are valid"))
     }
 
     /// True if the plan varies the key, or says why it does not.
-    fn knows(&self, name: &String) -> bool {
+    pub fn knows(&self, name: &String) -> bool {
         let changes =
             self.sizes.iter().chain(&self.large).chain([&self.smallest]).chain(self.faults.values().flatten());
         changes.flat_map(|change| &change.0).any(|(key, _)| key == name)
@@ -248,68 +248,5 @@ impl Plan {
             if on { level.map_or(0, |level| level + 1) } else { 0 }
         };
         (size, self.faults.values().map(level).collect())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use fencepost_registry::Registry;
-
-    #[test]
-    fn each_plan_covers_every_key_and_each_fault_fits_a_size() {
-        let registry = Registry::shipped();
-        for protocol in crate::embedded::MODELS.iter().map(Model::name) {
-            let (plan, base) = (Plan::stored(protocol).expect("a plan"), format!("{protocol}/fixed/general"));
-            let build = |change: Change| {
-                registry.configure(&Question { base: base.clone(), bounds: change.0, ..Question::default() })
-            };
-            let (sizes, faults) =
-                (|| plan.sizes.iter().chain(&plan.large).chain([&plan.smallest]), || plan.faults.values().flatten());
-            for About { name, .. } in build(Change::default()).expect("valid").bounds {
-                assert!(plan.knows(&name), "{protocol}: {name}");
-            }
-            for (key, Permit { when, property, with }) in &plan.permits {
-                let ResolvedConfig { instance, bounds, .. } = build(Change::default()).expect("valid");
-                let id = instance.properties()[instance.find_property(property).expect("a property")].id;
-                assert!(instance.conditions().iter().any(|one| one.outside == when && one.properties.contains(&id)));
-                assert!(bounds.iter().any(|known| known.name == *key), "{key}");
-                assert!(with.iter().all(|faults| sizes().any(|size| build(size.clone().with(faults)).is_ok())));
-            }
-            for size in sizes()
-                .chain(&plan.probes)
-                .chain(&plan.long_probes)
-                .chain(&plan.compared_sizes)
-                .chain(&plan.compared_probes)
-            {
-                assert_eq!(build(size.clone()).err().map(|error| error.to_string()), None, "{size:?}");
-            }
-            for fault in faults() {
-                assert!(plan.sizes.iter().any(|size| build(size.clone().with(fault)).is_ok()), "{fault:?}");
-            }
-        }
-    }
-
-    #[test]
-    fn a_pin_raises_the_smallest_size_only_as_far_as_it_must() {
-        let registry = Registry::shipped();
-        for (protocol, pins, expected) in [
-            ("controller", "stops=1", "brokers=2 replicas=1 min_isr=1"),
-            ("controller", "min_isr=2", "brokers=2 replicas=2"),
-            ("controller", "min_isr=3", "brokers=3 replicas=3"),
-            ("controller", "replicas=4", "brokers=4 min_isr=1"),
-            ("controller", "late=C", "brokers=3 replicas=1 min_isr=1"),
-            ("gaps", "min_isr=2", "writes=1 elections=1 shrinks=1"),
-            ("gaps", "min_isr=3", "writes=1 elections=1 shrinks=1 brokers=3"),
-            ("replication", "min_isr=3", "writes=1,0,0,0 brokers=3 start.isr=A,B,C"),
-            ("replication", "min_isr=3:brokers=2", "writes=1,0,0,0"),
-        ] {
-            let pins = Change::try_from(pins.to_owned()).expect("a change").0;
-            let base = format!("{protocol}/fixed/general");
-            let build = |bounds| registry.configure(&Question { base: base.clone(), bounds, ..Question::default() });
-            let is_valid = |size: &Change| build([&size.0[..], &pins].concat()).is_ok();
-            let plan = Plan::new(&build(Vec::new()).expect("valid"), &pins, &is_valid);
-            assert_eq!(plan.sizes[0].text(), expected, "{protocol} with {pins:?}");
-        }
     }
 }

@@ -27,7 +27,7 @@ use crate::route::inflected;
 /// The row of a fixed violation continues with the larger bounds that lack it too.
 const BUDGETS_PER_ROW: usize = 2;
 
-pub(crate) fn text(outcome: &HuntResult, verbose: bool) -> String {
+pub fn text(outcome: &HuntResult, verbose: bool) -> String {
     let length = match outcome.effort {
         Some(effort) => format!("with effort {} and", effort.as_secs()),
         None => format!("for {:.0} s, with", outcome.seconds),
@@ -46,7 +46,7 @@ pub(crate) fn text(outcome: &HuntResult, verbose: bool) -> String {
 }
 
 /// The last lines of the command: the totals of each hunt, with the worst result at the end.
-pub(crate) fn result(outcomes: &[HuntResult]) -> String {
+pub fn result(outcomes: &[HuntResult]) -> String {
     let mut sorted: Vec<_> = outcomes.iter().collect();
     sorted.sort_by_key(|outcome| outcome.conclusion().exit_code());
     let line = |outcome: &HuntResult| {
@@ -314,7 +314,7 @@ fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
     Some(vec![if is_permitted { "permitted".to_owned() } else { compared.effect.to_string() }, name, without, with])
 }
 
-pub(super) fn title(entry: &Entry) -> String {
+pub fn title(entry: &Entry) -> String {
     let title =
         entry.diagnosis.words(Length::Long).unwrap_or_else(|| format!("{} is violated", entry.diagnosis.property));
     let lead = match entry.effect() {
@@ -392,14 +392,14 @@ fn acceptance(entry: &Entry) -> Option<String> {
 }
 
 /// The command that shows the case's own steps.
-pub(super) fn command(case: &Case) -> String {
+pub fn command(case: &Case) -> String {
     let instance = &case.config.instance;
     let path = if case.shortest && !case.is_stall() { String::new() } else { format!(" --path {}", case.path) };
     let property = (!case.is_stall()).then(|| format!(" --violates {}", instance.property_name(case.property_id())));
     format!("{}{}{path}", show(&case.config), property.unwrap_or_default())
 }
 
-pub(super) fn description(entry: &Entry) -> String {
+pub fn description(entry: &Entry) -> String {
     let Entry { case, properties, counterexample, .. } = entry;
     let (cause, instance, id, steps) = (entry.cause(), &case.config.instance, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
@@ -434,11 +434,11 @@ pub(super) fn description(entry: &Entry) -> String {
     sentences.join(" ")
 }
 
-pub(super) fn stall(case: &Case) -> Option<Stall> {
+pub fn stall(case: &Case) -> Option<Stall> {
     case.is_stall().then(|| case.config.instance.stall(&case.path))?
 }
 
-fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
+pub fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
     let indented = |text: &str| text.lines().flat_map(|line| ["        ", line, "\n"]).collect::<String>();
     let what = if repeated_steps.is_empty() { "no step is left." } else { "only these steps repeat:" };
     format!("  In the end, {what}\n{}  The last state:\n{}", indented(&repeated_steps.join("\n")), indented(last_state))
@@ -529,47 +529,4 @@ pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
         let _ = writeln!(folded, "{}", text(outcome, true));
     }
     page(&format!("Hunt: {result}{warned}"), &rows, sections, &folded)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::cause::{Diagnoser, Repair};
-    use crate::embedded::{Model, records};
-    use crate::hunt::json::HuntVerdict;
-    use fencepost_engine::fair;
-    use fencepost_registry::Registry;
-    use fencepost_registry::config::Question;
-
-    /// The endless truncation of KAFKA-15608.
-    #[test]
-    fn a_stall_has_its_goal_and_its_loop_and_ends_with_the_fix() {
-        let registry = Registry::shipped();
-        let (diagnoser, paths) = (Diagnoser::quick(&registry), records(Model::named("replication").expect("a model")));
-        let stored = paths.iter().find(|path| path.about.starts_with("limit-a-move")).expect("a stored path");
-        let question = Question::parse(&stored.configuration).expect("a name");
-        let script =
-            registry.configure(&question).expect("valid").instance.script(&stored.path.parse().expect("a path"));
-        let case = diagnoser.case(question, fair::PROPERTY, &script).expect("a stall");
-        assert!(!diagnoser.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
-        let entry = Entry::new(Cause::Unknown, case);
-        let steps = endless_steps(&stall(&entry.case).expect("a stall"));
-        let text = format!("{}\n{}\n{steps}", title(&entry), description(&entry));
-        let (head, repeated) = text.split_once("only these steps repeat").expect("a loop");
-        assert!(head.starts_with("NEW: work-ends") && repeated.contains("fetch from offset"), "{text}");
-        assert!(HuntVerdict::of(&entry, true).stall.is_some_and(|stall| stall.goal.starts_with("every running")));
-    }
-
-    #[test]
-    fn the_command_of_a_cause_has_its_path_unless_that_is_the_shortest() {
-        let (registry, name) = (Registry::shipped(), "tiering/kafka-4.4/expiry");
-        let (diagnoser, question) = (Diagnoser::quick(&registry), Question::parse(name).expect("a name"));
-        let instance = registry.resolve(name).expect("a configuration");
-        let case = diagnoser.searched(question, instance.find_property("T5").expect("a property"), &diagnoser.limits);
-        let mut case = case.expect("a violation");
-        for shortest in [true, false] {
-            case.shortest = shortest;
-            assert_eq!(command(&case).ends_with(&format!("--path {}", case.path)), !shortest);
-        }
-    }
 }

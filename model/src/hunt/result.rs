@@ -12,7 +12,7 @@ use super::triage::Entry;
 
 /// What a report calls a hunt.
 #[derive(Clone)]
-pub(crate) struct Label {
+pub struct Label {
     /// The question file, or else the same as `design`. It stays the same if the file is edited.
     pub(crate) name: String,
     pub(crate) file: Option<std::path::PathBuf>,
@@ -24,14 +24,14 @@ pub(crate) struct Label {
 
 impl Label {
     /// The label of a design that has no file.
-    pub(crate) fn of(design: &str) -> Self {
+    pub fn of(design: &str) -> Self {
         Self { name: design.to_owned(), file: None, design: design.to_owned(), ignored: Vec::new() }
     }
 }
 
 /// The causes that fail a hunt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum FailOn {
+pub enum FailOn {
     /// Every violation, also of a known finding or limit
     Any,
     /// Only a harm that your change adds, or a violation that has no known cause
@@ -39,7 +39,7 @@ pub(crate) enum FailOn {
 }
 
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
-pub(crate) struct HuntResult {
+pub struct HuntResult {
     pub(crate) label: Label,
     /// The design in words, without the user's changes.
     pub(super) variant: String,
@@ -50,24 +50,24 @@ pub(crate) struct HuntResult {
     /// If the design is a Kafka release, what its model assumes.
     pub(crate) assumptions: Vec<String>,
     /// The new causes, then the findings, then the known limits and permitted losses. Each group is sorted by harm.
-    pub(crate) entries: Vec<Entry>,
+    pub entries: Vec<Entry>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
-    pub(crate) fixed: Vec<Entry>,
+    pub fixed: Vec<Entry>,
     /// The harms of the change that no property describes, the worst first.
     pub(crate) costs: Vec<Cost>,
     /// What clients see differently. It never fails the hunt.
     pub(super) differences: Vec<equal_events::FoundDifference>,
     /// Set for the review of a patch.
     pub(super) unshared: Option<Unshared>,
-    pub(crate) coverage: Coverage,
+    pub coverage: Coverage,
     /// If nothing else fails the hunt, a sentence for each of the user's keys that had no effect.
     pub(super) untested: Vec<String>,
     /// With an effort, this is the counted work, so that the reports do not depend on the machine.
-    pub(crate) seconds: f64,
+    pub seconds: f64,
     pub(super) effort: Option<Duration>,
     pub(crate) seed: u64,
     /// Why the hunt ended before its time, if that is a problem.
-    pub(crate) cut: Option<String>,
+    pub cut: Option<String>,
     pub(super) failed_assertion: Option<FailedAssertion>,
     pub(super) fail_on: FailOn,
     pub(super) unconditional: bool,
@@ -80,7 +80,7 @@ pub(crate) struct HuntResult {
 }
 
 /// Each hunt needs evidence of its own.
-pub(crate) fn conclusion(outcomes: &[HuntResult]) -> Conclusion {
+pub fn conclusion(outcomes: &[HuntResult]) -> Conclusion {
     ledger_of(outcomes).close()
 }
 

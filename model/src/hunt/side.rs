@@ -14,7 +14,7 @@ use crate::cause::{Case, Cause, Diagnoser, Repair};
 use crate::compare::Side;
 
 /// The value after one budget in it has risen by one, for each budget that exceeds its `least` value.
-fn raised(value: &Value, least: &Value) -> Vec<Value> {
+pub fn raised(value: &Value, least: &Value) -> Vec<Value> {
     match (value, least) {
         (Value::Array(items), Value::Array(least)) => {
             let with_item = |(index, (item, least)): (usize, (&Value, &Value))| {
@@ -99,19 +99,5 @@ impl Side for Hunt<'_> {
             }
         }
         all
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::raised;
-
-    #[test]
-    fn each_budget_that_is_in_use_rises_by_itself() {
-        assert_eq!(raised(&json!(2), &json!(0)), [json!(3)]);
-        assert_eq!(raised(&json!([2, 0, 1]), &json!([0, 0, 0])), [json!([3, 0, 1]), json!([2, 0, 2])]);
-        assert!(raised(&json!(0), &json!(0)).is_empty() && raised(&json!(["A", "B"]), &json!(["A"])).is_empty());
     }
 }

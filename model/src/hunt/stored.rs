@@ -34,7 +34,7 @@ const OUTSIDE: &str = "outside";
 const DOWN: &str = "down";
 
 /// The bounds with which the brokers or members that `large` has beyond `small` start idle, so that no step waits for them.
-fn idle(small: &ResolvedConfig, large: &ResolvedConfig) -> Option<Change> {
+pub fn idle(small: &ResolvedConfig, large: &ResolvedConfig) -> Option<Change> {
     let counts = |key: &str| small.bound(key)?.as_u64().zip(large.bound(key)?.as_u64()).filter(|(old, new)| old < new);
     let (key, value) = if let Some(down) = small.bound(DOWN) {
         let (old, new) = counts("replicas")?;
@@ -48,24 +48,24 @@ fn idle(small: &ResolvedConfig, large: &ResolvedConfig) -> Option<Change> {
 }
 
 /// A counterexample in a form that fits any design of its model.
-pub(super) struct Stored {
+pub struct Stored {
     /// The name of its cause, or a rejected rule as `KEY=VALUE`.
-    pub(super) about: String,
+    pub about: String,
     /// The question that it was found in.
-    origin: Question,
+    pub origin: Question,
     /// The configuration of that question.
-    pub(super) config: ResolvedConfig,
+    pub config: ResolvedConfig,
     /// The keys in which it differs from the general bounds.
     bounds: Change,
     pub(super) property: usize,
     /// `None` if the model was edited, and no longer has the path's steps.
     pub(super) script: Option<Script>,
     /// True if it is a [`Boundary`], which violates nothing in its own design.
-    is_boundary: bool,
+    pub is_boundary: bool,
 }
 
 impl Stored {
-    pub(super) fn all(registry: &Registry, protocol: &str) -> Vec<Self> {
+    pub fn all(registry: &Registry, protocol: &str) -> Vec<Self> {
         let Some(model) = Model::named(protocol) else { return Vec::new() };
         let build = |name: &str| {
             Question::parse(name).and_then(|question| registry.configure(&question)).expect("a built-in name is valid")
@@ -122,7 +122,7 @@ impl Stored {
     }
 
     /// The violation of its property to which the path leads under this question.
-    pub(super) fn case(&self, diagnoser: &Diagnoser<'_>, question: Question) -> Option<Case> {
+    pub fn case(&self, diagnoser: &Diagnoser<'_>, question: Question) -> Option<Case> {
         diagnoser.case(question, self.property, self.script.as_ref()?)
     }
 
@@ -135,7 +135,7 @@ impl Stored {
 }
 
 /// The bounds of stored paths that no longer lead to their violation.
-pub(super) struct Misfit {
+pub struct Misfit {
     question: Question,
     /// The properties of those paths, one bit each.
     properties: u64,
@@ -155,7 +155,7 @@ impl Misfit {
 
 impl Hunt<'_> {
     /// Enters the violations to which the paths still lead. Returns the bounds of the others, the likeliest first.
-    pub(super) fn replay_stored(&self) -> Vec<Misfit> {
+    pub fn replay_stored(&self) -> Vec<Misfit> {
         let mut paths: Vec<_> = self.stored.iter().filter(|_| self.options.replays_stored).collect();
         paths.sort_by_key(|stored| !self.is_asked_for(stored));
         let (mut misfits, mut others) = (IndexMap::<String, Misfit>::new(), Vec::new());
@@ -334,100 +334,5 @@ impl Hunt<'_> {
 
     fn lacks_fix(&self, stored: &Stored) -> bool {
         Bug::modelled_finding(&stored.about).and_then(Repair::of).is_some_and(|fix| self.repairs.contains(&fix))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::embedded::MODELS;
-    use crate::hunt::Options;
-    use fencepost_engine::effort;
-    use fencepost_engine::keys::About;
-    use fencepost_engine::simulate::Random;
-
-    /// The keys that count brokers, members, partitions or their like.
-    const SIZES: [&str; 6] = ["brokers", "members", "partitions", "other_partitions", "keys", "producers"];
-    /// A further replica takes part in most steps, so each path is tried with one.
-    const REPLICAS: &str = "replicas";
-    /// Besides Kafka's settings and the initial state, these keys change what happens. A larger value does not only allow more.
-    const NO_BOUNDS: [&str; 9] =
-        ["outside", "uploaded", "flushed", "batch", "protocol", "other", "patience", "idle_at", "rebalances"];
-
-    fn raised(key: &About) -> Option<(String, String)> {
-        let numbers: Option<Vec<u8>> = text(&key.value).split(',').map(|part| part.parse().ok()).collect();
-        let parts: Vec<_> = numbers?.iter().map(|number| number.saturating_add(1).to_string()).collect();
-        let is_bound = key.kafka_name.is_none() && !key.name.starts_with("start.") && !NO_BOUNDS.contains(&&*key.name);
-        (is_bound || key.name == REPLICAS).then(|| (key.name.clone(), parts.join(",")))
-    }
-
-    /// Raises all sizes of each path at once, and a random sample of its bounds one by one.
-    #[test]
-    fn a_stored_counterexample_still_fails_in_larger_bounds() {
-        let registry = Registry::shipped();
-        let (mut random, mut tried, mut lost) = (Random::new(0, 0), 0, Vec::new());
-        let paths = MODELS.iter().flat_map(|model| Stored::all(&registry, model.name()));
-        for stored in paths.filter(|stored| !stored.is_boundary) {
-            let small =
-                stored.case(&Diagnoser::quick(&registry), stored.origin.clone()).expect("it fails in its own bounds");
-            let raises = stored.config.bounds.iter().filter_map(raised);
-            let sizes = raises.clone().filter(|(key, _)| SIZES.contains(&&**key)).collect();
-            for pins in raises
-                .filter(|(key, _)| key == REPLICAS || random.choose(8) == Some(0))
-                .map(|pin| vec![pin])
-                .chain([sizes])
-            {
-                let diagnoser = Diagnoser {
-                    pinned: pins.iter().map(|(key, _)| key.clone()).collect(),
-                    ..Diagnoser::quick(&registry)
-                };
-                let with = |more: &[_]| Question {
-                    bounds: [&stored.origin.bounds[..], &pins, more].concat(),
-                    ..stored.origin.clone()
-                };
-                let Ok(large) = registry.configure(&with(&[])) else { continue };
-                let questions = [with(&idle(&stored.config, &large).unwrap_or_default().0), with(&[])];
-                tried += 1;
-                if !questions.iter().any(|question| stored.case(&diagnoser, question.clone()).is_some())
-                    && !questions.iter().any(|question| enlarged(&diagnoser, &small, question).is_some())
-                {
-                    lost.push(format!("{} with {}", stored.about, Change(pins).text()));
-                }
-            }
-        }
-        assert!(tried > 500, "only {tried} questions were valid");
-        assert_eq!(lost, [""; 0]);
-    }
-
-    #[test]
-    fn a_design_that_a_stored_path_turns_red_stays_red_under_larger_pins() {
-        let registry = Registry::shipped();
-        for (design, pins) in [
-            ("fencing/fixed/general:rule.commit_check=assignment-epoch", "members=3:partitions=3"),
-            ("fencing/fixed/general:rule.commit_check=strict", "members=3:partitions=4:fail_overs=1"),
-            ("fencing/fixed/general:rule.release=4.0", "members=3:crashes=1"),
-            ("classic/fixed/general:rule.stable_fetch=false", "members=3:partitions=2"),
-            ("replication/fixed/general:rule.moved_epoch=lost", "brokers=3:fences=2"),
-            ("consumer/fixed/general:rule.late_fetch=by-offset", "brokers=3:appends=3,3,3"),
-            ("compaction/fixed/general:rule.emptied_marker=forgets-epoch", "keys=3:retention=3"),
-            ("gaps/fixed/general:rule.clamps_watermark=false", "brokers=4:writes=3"),
-            ("tiering/fixed/general:rule.skips_empty_tier=false", "brokers=3:writes=3"),
-            ("controller/fixed/general:rule.deletion_updates_index=false", "brokers=5:replicas=4"),
-        ] {
-            let pins = Change::try_from(pins.to_owned()).expect("a change").0;
-            for bounds in [Vec::new(), pins] {
-                let options = Options { until: Some("new".to_owned()), ..Options::with_effort(1) };
-                let question = Question { bounds: bounds.clone(), ..Question::parse(design).expect("a name") };
-                let hunt = Hunt::new(&registry, question, options).expect("a design");
-                effort::set_prices(hunt.plan.prices());
-                hunt.replay_stored();
-                let entries = hunt.entries();
-                let red = entries.iter().find(|entry| entry.is_new() && entry.is_stored);
-                let config = &red.unwrap_or_else(|| panic!("{design} passes with {bounds:?}")).case.config;
-                for (key, value) in &bounds {
-                    assert_eq!(config.bound(key).as_ref().map(text).as_ref(), Some(value), "{design}");
-                }
-            }
-        }
     }
 }

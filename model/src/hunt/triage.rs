@@ -39,18 +39,18 @@ pub(super) enum Care {
 /// A cause, with the most harmful violation that was found for it.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
-pub(crate) struct Entry {
+pub struct Entry {
     /// It is preliminary until the hunt has ended.
     pub(crate) diagnosis: Diagnosis,
-    pub(crate) case: Case,
+    pub case: Case,
     /// True if the violation was seen only with the fixes of other causes. It then guides the searches, but is not reported.
     pub(super) needs_fixes: bool,
     /// Until the hunt has ended, only an added violation has its comparison.
-    pub(crate) compared: Option<Compared>,
+    pub compared: Option<Compared>,
     /// True if the fixed variant fails on a path at the boundary of a fix, which only an edited handler can cause.
     pub(super) is_at_boundary: bool,
     /// True if a stored path led to the violation.
-    pub(crate) is_stored: bool,
+    pub is_stored: bool,
     /// In a report, true if a question file of the design expects this cause.
     pub(crate) is_expected: bool,
     /// In a report, the names of all properties that the cause was seen to violate. That of `case` comes first.
@@ -62,7 +62,7 @@ pub(crate) struct Entry {
 }
 
 impl Entry {
-    pub(super) fn new(cause: Cause, case: Case) -> Self {
+    pub fn new(cause: Cause, case: Case) -> Self {
         Self {
             diagnosis: Diagnosis::preliminary(cause, &case),
             case,
@@ -77,12 +77,12 @@ impl Entry {
         }
     }
 
-    pub(crate) fn cause(&self) -> &Cause {
+    pub fn cause(&self) -> &Cause {
         &self.diagnosis.cause
     }
 
     /// Distinguishes the entries of one hunt, and names their files.
-    pub(crate) fn name(&self) -> String {
+    pub fn name(&self) -> String {
         self.diagnosis.name()
     }
 
@@ -95,7 +95,7 @@ impl Entry {
         })
     }
 
-    pub(crate) fn effect(&self) -> Option<Effect> {
+    pub fn effect(&self) -> Option<Effect> {
         self.compared.as_ref().map(|compared| compared.effect)
     }
 
@@ -118,11 +118,11 @@ impl Entry {
     }
 
     /// True if the change adds the violation. A loss that a setting permits is no bug.
-    pub(crate) fn is_added(&self) -> bool {
+    pub fn is_added(&self) -> bool {
         self.effect() == Some(Effect::Added) && self.cause().permitted().is_none()
     }
 
-    pub(crate) fn is_new(&self) -> bool {
+    pub fn is_new(&self) -> bool {
         (self.cause().is_new() || self.is_added() || self.is_at_boundary) && !self.is_expected
     }
 

@@ -1,18 +1,12 @@
 //! What the question file of a model's starter bounds guards, what it misses, and one change that makes it fail.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use fencepost_engine::harness::{LATEST_STARTER, THREE_BROKER_STARTER};
-use fencepost_fixtures::yaml;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::names::Name;
 
 use crate::embedded::{Model, Starter};
-
-/// For each `MODEL/BOUNDS`, the bugs of Kafka's history with which the question passes. `.ci/checks/starters.py` writes it.
-const MISSES: &str = include_str!("../../data/starters.yaml");
-const MISSES_PER_LINE: usize = 6;
 
 /// No fenced broker returns in these bounds, so an unclean election has no candidate.
 const WITH_THREE_BROKERS: Starter = Starter { property: "isr-has-committed", unsafe_change: "--rule KIP-279=undone" };
@@ -38,14 +32,7 @@ impl Starter {
              # After you edit the file, try such a change again. If the question still passes, it guards nothing.\n",
             self.property, self.unsafe_change
         );
-        let table: BTreeMap<String, Vec<String>> = yaml::from_checked_str(MISSES).expect("the built-in table is valid");
-        let misses_of = |bounds: &str| table.get(&format!("{}/{bounds}", name.protocol)).map_or(&[][..], Vec::as_slice);
-        let misses = misses_of(name.bounds);
-        out.push_str("# It misses the findings in Kafka 4.4, so run `hunt` too.");
-        out.push_str(if misses.is_empty() { "\n" } else { " It also misses these bugs of earlier releases:\n" });
-        for line in misses.chunks(MISSES_PER_LINE) {
-            let _ = writeln!(out, "#   {}", line.join(", "));
-        }
+        out.push_str("# It misses the findings in Kafka 4.4, so run `hunt` too.\n");
         if name.bounds == THREE_BROKER_STARTER {
             let _ = writeln!(
                 out,
@@ -53,8 +40,8 @@ impl Starter {
                  #   --set writes=1,0,0 --set fences=0\n\
                  # No replica joins the ISR, and no election can be unclean, so check the bounds `{LATEST_STARTER}` too."
             );
-        } else if misses_of(LATEST_STARTER).len() < misses.len() {
-            let _ = writeln!(out, "# The bounds `{LATEST_STARTER}` miss fewer.");
+        } else if name.bounds != LATEST_STARTER {
+            let _ = writeln!(out, "# For a new question, start from the bounds `{LATEST_STARTER}`.");
         }
         out + "\n"
     }

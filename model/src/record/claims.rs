@@ -22,7 +22,7 @@ use fencepost_bugs::{Bug, Status};
 const STATES: u64 = 3_000_000;
 
 /// The bounds that stand for a condition in a model.
-pub(super) fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
+pub fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
     Model::named(protocol)?.conditions.iter().find(|(own, _)| *own == condition).map(|(_, bounds)| *bounds)
 }
 
@@ -49,7 +49,7 @@ fn question_with(case: &Case, condition: &str) -> Option<Question> {
     Some(question)
 }
 
-pub(super) struct Checker<'a> {
+pub struct Checker<'a> {
     diagnoser: Diagnoser<'a>,
     /// Many releases have the same rules.
     is_clean: HashMap<(String, usize), Option<bool>>,
@@ -57,7 +57,7 @@ pub(super) struct Checker<'a> {
 
 impl Checker<'_> {
     /// The bug's counterexample in the release, without the release's other mutants.
-    pub(super) fn case(&self, bug: &'static Bug, release: KafkaRelease) -> Option<Case> {
+    pub fn case(&self, bug: &'static Bug, release: KafkaRelease) -> Option<Case> {
         match bug.status {
             Status::Finding => shown(bug, release, self.diagnoser.registry),
             Status::Past if bug.affects(release) && is_modelled(bug.protocol, release) => {
@@ -89,7 +89,7 @@ impl Checker<'_> {
         })
     }
 
-    pub(super) fn confirms(&mut self, bug: &'static Bug, case: &Case, condition: &str, effect: Effect) -> bool {
+    pub fn confirms(&mut self, bug: &'static Bug, case: &Case, condition: &str, effect: Effect) -> bool {
         let is_own = |diagnoser: &Diagnoser<'_>, other: &Case| {
             let found = diagnoser.diagnose(other).cause;
             let name = found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.name));
@@ -131,7 +131,7 @@ impl Checker<'_> {
     }
 }
 
-pub(super) fn checker(registry: &Registry) -> Checker<'_> {
+pub fn checker(registry: &Registry) -> Checker<'_> {
     let limits = Limits { states: Some(STATES), ..Limits::default() };
     Checker { diagnoser: Diagnoser { limits, ..Diagnoser::quick(registry) }, is_clean: HashMap::new() }
 }

@@ -4,16 +4,11 @@
 //! |---|---|
 //! | `presence` | `results/presence.json`: the releases whose model shows each finding |
 //! | `claims` | `results/claims.json`: the releases whose model confirms each claim about a setting |
-//! | `refutation` | hunts that try to refute those claims |
 //! | `paths` | `hunt/paths`: the counterexamples that a hunt replays |
 
-mod claims;
+pub(crate) mod claims;
 mod paths;
-mod presence;
-#[cfg(test)]
-mod refutation;
-#[cfg(test)]
-mod tests;
+pub(crate) mod presence;
 
 use std::fs;
 use std::path::Path;

@@ -74,7 +74,7 @@ fn limit_shown(limit: &Bug, steps: &Record, release: KafkaRelease, registry: &Re
 }
 
 /// The counterexample that the release's rules have in the finding's bounds, if the finding's fix removes it.
-pub(super) fn shown(finding: &Bug, release: KafkaRelease, registry: &Registry) -> Option<Case> {
+pub fn shown(finding: &Bug, release: KafkaRelease, registry: &Registry) -> Option<Case> {
     // The model of an older release can have code that came later.
     if !finding.affects(release) || !is_modelled(finding.protocol, release) {
         return None;

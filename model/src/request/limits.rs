@@ -56,13 +56,13 @@ impl LimitArgs {
 }
 
 /// Ends the process if a search ignores its limits. A search checks them between steps, and a step may never return.
-pub(crate) struct Watchdog {
+pub struct Watchdog {
     _stop: mpsc::Sender<()>,
 }
 
 impl Watchdog {
     /// Watches until it is dropped. `before_exit` receives the error message.
-    pub(crate) fn start(limits: &Limits, before_exit: impl FnOnce(&str) + Send + 'static) -> Self {
+    pub fn start(limits: &Limits, before_exit: impl FnOnce(&str) + Send + 'static) -> Self {
         let (limits, (stop, stopped)) = (limits.clone(), mpsc::channel());
         std::thread::spawn(move || {
             let mut overdue = 0;
@@ -86,23 +86,4 @@ impl Watchdog {
 pub(crate) fn threads(asked: Option<u16>) -> usize {
     let processors = || std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     asked.map_or_else(processors, usize::from)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_watchdog_reports_a_search_that_ignores_its_limit() {
-        let (send, message) = mpsc::channel();
-        let limits = Limits { deadline: Some(Instant::now()), ..Limits::default() };
-        let _watchdog = Watchdog::start(&limits, move |message| {
-            send.send(message.to_owned()).expect("the test waits");
-            // Returning would end the process.
-            loop {
-                std::thread::park();
-            }
-        });
-        assert!(message.recv().expect("a message").contains("a step may be stuck"));
-    }
 }

@@ -12,12 +12,12 @@ use fencepost_bugs::{Bug, Status};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Designs {
+pub struct Designs {
     /// Each protocol's question, with the bugs that Kafka has released.
     pub(crate) overview: IndexMap<String, Vec<Design>>,
-    pub(crate) kips: IndexMap<String, Kip>,
+    pub kips: IndexMap<String, Kip>,
     /// The designs that the KIPs discussed, by our names for them.
-    pub(super) proposals: IndexMap<String, Proposal>,
+    pub proposals: IndexMap<String, Proposal>,
     /// The bounds and the path of a bug's trace, if the steps of its example do not show it in its release.
     pub(super) exported: IndexMap<String, [String; 2]>,
     /// The configuration, the property and the path of a bug's text and page, if its example stops before the harm.
@@ -27,11 +27,11 @@ pub(crate) struct Designs {
 /// What `check KIP-N` runs. Several rules are separated by spaces.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Kip {
+pub struct Kip {
     /// What it achieves, as the words after its name.
     pub(crate) achieves: String,
     /// Configurations of the design before the KIP, each with what it shows.
-    pub(super) promises: IndexMap<String, Wording>,
+    pub promises: IndexMap<String, Wording>,
     /// Base configurations, each with the rules that its alternatives change.
     #[serde(default)]
     pub(super) alternatives: IndexMap<String, Vec<String>>,
@@ -42,10 +42,10 @@ pub(crate) struct Kip {
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Wording {
+pub struct Wording {
     /// The main bounds in words. `{key}` stands for that bound's value, summed over the brokers, and `(s)`
     /// for the plural ending of the noun after it.
-    pub(crate) bounds: String,
+    pub bounds: String,
     /// The names of the properties that the KIP is about.
     pub(crate) properties: Vec<String>,
 }
@@ -62,7 +62,7 @@ pub(crate) struct Design {
     pub(crate) show: String,
 }
 
-pub(crate) fn designs() -> &'static Designs {
+pub fn designs() -> &'static Designs {
     static DESIGNS: LazyLock<Designs> = LazyLock::new(|| {
         yaml::from_str(include_str!("../../data/designs.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });

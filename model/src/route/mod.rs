@@ -10,10 +10,10 @@
 //! | `nouns` | the words for the bounds |
 
 mod comparison;
-mod designs;
-mod named;
-mod nouns;
-mod proposal;
+pub(crate) mod designs;
+pub(crate) mod named;
+pub(crate) mod nouns;
+pub(crate) mod proposal;
 mod traced;
 
 use fencepost_bugs::Bug;
@@ -42,7 +42,7 @@ pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<&'static Bug> {
 }
 
 /// Like [`bugs_named`], for a caller that has run Kafka's protocols.
-pub(crate) fn kafka_bugs_named(name: &str) -> Vec<&'static Bug> {
+pub fn kafka_bugs_named(name: &str) -> Vec<&'static Bug> {
     let resolved = Bug::among(Bug::of_kafka(), name).into_iter();
     // A name can mean one bug above its others, as `KIP-320` means the brokers' bug. `KIP-534` does not.
     let lead = Bug::named(name);

@@ -19,19 +19,19 @@ use crate::cause::{Cause, Diagnosis, Repair};
 
 /// A bug that a model shows. Building it runs no search.
 #[derive(Clone, Debug)]
-pub(crate) struct NamedBug {
+pub struct NamedBug {
     pub(crate) known: &'static Bug,
     /// `None` if no rule of its model fixes it.
     pub(crate) fix: Option<Repair>,
     /// The run that `check` confirms and that the bug's traces start from. It is a shortest violation in its
     /// configuration, unless a path is stored because the shortest one has another cause or does not tell the ticket.
-    pub(crate) shortest: BugRun,
+    pub shortest: BugRun,
     longer: Option<BugRun>,
 }
 
 /// A violation of one property in one configuration. A report takes the property's name and statement from the same run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct BugRun {
+pub struct BugRun {
     pub(crate) configuration: String,
     /// The id of the violated property.
     pub(crate) property: String,
@@ -41,16 +41,16 @@ pub(crate) struct BugRun {
 
 /// A [`BugRun`] with its model and its path.
 #[derive(Clone)]
-pub(crate) struct Violation {
-    pub(crate) instance: Arc<dyn ModelInstance>,
-    pub(crate) path: Indices,
+pub struct Violation {
+    pub instance: Arc<dyn ModelInstance>,
+    pub path: Indices,
     /// The id of the violated property.
-    pub(crate) property: &'static str,
+    pub property: &'static str,
 }
 
 impl NamedBug {
     /// Returns `None` if no model has a counterexample for the bug.
-    pub(crate) fn of(known: &'static Bug) -> Option<Self> {
+    pub fn of(known: &'static Bug) -> Option<Self> {
         let (fix, shortest, longer) = match known.status {
             Status::Finding => {
                 let property = known.properties.first().filter(|_| !known.path.is_empty())?;
@@ -77,7 +77,7 @@ impl NamedBug {
         self.longer.as_ref().unwrap_or(&self.shortest)
     }
 
-    pub(crate) fn name(&self) -> String {
+    pub fn name(&self) -> String {
         self.known.name.to_owned()
     }
 
@@ -87,7 +87,7 @@ impl NamedBug {
     }
 
     /// Its entry in Kafka's history.
-    pub(crate) fn past(&self) -> Option<&'static Bug> {
+    pub fn past(&self) -> Option<&'static Bug> {
         self.known.as_past()
     }
 
@@ -133,7 +133,7 @@ impl BugRun {
     }
 
     /// Builds the model, and searches for the path unless it is stored. The error is a sentence.
-    pub(crate) fn open(&self, registry: &Registry, limits: &Limits) -> Result<Violation, String> {
+    pub fn open(&self, registry: &Registry, limits: &Limits) -> Result<Violation, String> {
         self.search(registry, limits)?.ok_or_else(|| "A limit ended the search for its counterexample.".to_owned())
     }
 
@@ -152,25 +152,5 @@ impl BugRun {
     /// True if `instance` is this run's configuration.
     pub(crate) fn is_in(&self, instance: &dyn ModelInstance, registry: &Registry) -> bool {
         registry.resolve(&self.configuration).is_ok_and(|own| own.name() == instance.name())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::cause::Diagnoser;
-
-    /// A bug that Kafka has not fixed is a known limit.
-    #[test]
-    fn the_shortest_run_of_a_fixed_bug_has_that_bug_as_its_cause() {
-        let registry = Registry::shipped();
-        let diagnoser = Diagnoser::quick(&registry);
-        let fixed = Bug::past().filter(|bug| !bug.fixed_in.is_empty());
-        for bug in fixed.filter_map(NamedBug::of) {
-            let Violation { instance, path, property } =
-                bug.shortest.open(&registry, &Limits::default()).expect("a run");
-            let case = diagnoser.case_at(instance.as_ref(), &path, property).expect("a violation");
-            assert_eq!(diagnoser.diagnose(&case).kafka_bug(), bug.past(), "{}", bug.name());
-        }
     }
 }

@@ -13,20 +13,20 @@ const MAIN_FAULTS: [&str; 9] =
     ["crashes", "unclean", "fails", "sessions", "fail_overs", "elections", "truncations", "restarts", "leaves"];
 
 /// The keys that count the noun, and then the others that limit it.
-fn keys_of(config: &ResolvedConfig, noun: Noun) -> Vec<&About> {
+pub fn keys_of(config: &ResolvedConfig, noun: Noun) -> Vec<&About> {
     let counting = config.bounds.iter().filter(|key| key.counts == Some(noun));
     let limiting = config.bounds.iter().filter(|key| key.limits.contains(&noun) || key.caps == Some(noun));
     counting.chain(limiting).collect()
 }
 
 /// The nouns that a model has. One that is named after a noun has exactly one of those things, and so no key for them.
-fn nouns_of(config: &ResolvedConfig) -> impl Iterator<Item = Noun> {
+pub fn nouns_of(config: &ResolvedConfig) -> impl Iterator<Item = Noun> {
     let has = |noun: &Noun| !keys_of(config, *noun).is_empty() || inflected(noun.words(), false) == config.model();
     Noun::VARIANTS.iter().copied().filter(has)
 }
 
 /// Resolves the endings `(s)` and `(es)`.
-pub(crate) fn inflected(words: &str, is_plural: bool) -> String {
+pub fn inflected(words: &str, is_plural: bool) -> String {
     let [short, long] = if is_plural { ["s", "es"] } else { [""; 2] };
     words.replace("(s)", short).replace("(es)", long)
 }
@@ -108,7 +108,7 @@ pub(crate) fn with_meant_keys(error: QuestionError, question: &Question, registr
 }
 
 /// The keys of the noun, or else of the faults or the descriptions that have these words.
-pub(super) fn meant_keys<'a>(config: &'a ResolvedConfig, name: &str) -> Option<Vec<&'a About>> {
+pub fn meant_keys<'a>(config: &'a ResolvedConfig, name: &str) -> Option<Vec<&'a About>> {
     let stems = |text: &str| -> String {
         let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
         words.map(|word| word.to_lowercase().trim_end_matches('s').trim_end_matches('e').to_owned() + " ").collect()
@@ -127,51 +127,4 @@ pub(super) fn meant_keys<'a>(config: &'a ResolvedConfig, name: &str) -> Option<V
     [config.bounds.iter().filter(by_fault).collect::<Vec<_>>(), by_help.collect()]
         .into_iter()
         .find(|keys| !keys.is_empty())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::embedded::{MODELS, Model};
-    use crate::route::designs;
-    use fencepost_registry::names::Name;
-
-    fn general(protocol: &str) -> ResolvedConfig {
-        let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
-        Registry::shipped().configure(&question).expect("every model has these bounds")
-    }
-
-    fn leads_to(config: &ResolvedConfig, words: &str, key: &str) -> bool {
-        meant_keys(config, &words.replace(' ', "_")).is_some_and(|keys| keys.iter().any(|one| one.name == key))
-    }
-
-    #[test]
-    fn every_noun_and_every_fault_that_a_report_prints_leads_to_its_keys() {
-        for config in MODELS.iter().map(Model::name).map(general) {
-            assert!(nouns_of(&config).count() > 2, "{}", config.protocol);
-            for noun in nouns_of(&config) {
-                for (key, is_plural) in keys_of(&config, noun).into_iter().flat_map(|key| [(key, false), (key, true)]) {
-                    assert!(
-                        leads_to(&config, &inflected(noun.words(), is_plural), &key.name),
-                        "{noun:?}: {}",
-                        key.name
-                    );
-                }
-            }
-            for fault in config.instance.observed().expect("it records events").faults {
-                assert!(leads_to(&config, fault.words, &fault.key), "{}: {}", config.protocol, fault.words);
-            }
-        }
-    }
-
-    #[test]
-    fn every_noun_above_a_kips_table_leads_to_the_key_that_it_counts() {
-        for (name, wording) in designs().kips.values().flat_map(|kip| &kip.promises) {
-            let config = general(Name::of(name).protocol);
-            for (key, words) in wording.bounds.split('{').filter_map(|part| part.split_once("} ")) {
-                let noun = inflected(&words[..=words.find(')').expect("a noun has an ending")], true);
-                assert!(leads_to(&config, &noun, key), "{name}: {noun}");
-            }
-        }
-    }
 }

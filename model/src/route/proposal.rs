@@ -10,11 +10,11 @@ use super::{BugRun, designs};
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Proposal {
+pub struct Proposal {
     /// Bounds that show its flaw, or that exercise it if we know of none.
-    pub(crate) configuration: String,
+    pub configuration: String,
     /// The id of the property whose violation `show` opens.
-    pub(crate) property: Option<String>,
+    pub property: Option<String>,
     /// The rules with which the design that was taken replaces it, on the release that it was proposed for. A design that is
     /// a mutant needs none.
     #[serde(default)]
@@ -34,14 +34,14 @@ fn bare(name: &str) -> String {
 
 impl Proposal {
     /// The design with our name for it. A method's parameters matter only if they tell two designs apart.
-    pub(crate) fn named(name: &str) -> Option<(&'static str, &'static Self)> {
+    pub fn named(name: &str) -> Option<(&'static str, &'static Self)> {
         let find = |wanted: &str| Self::names().find(|(spelling, _)| bare(spelling) == bare(wanted));
         let (_, ours) = find(name).or_else(|| find(name.strip_suffix(')')?.split_once('(')?.0))?;
         Some((ours, &designs().proposals[ours]))
     }
 
     /// Each name of each design, with our name for that design.
-    pub(crate) fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
         let all = designs().proposals.iter();
         all.flat_map(|(ours, one)| [ours].into_iter().chain(&one.names).map(|name| (name.as_str(), ours.as_str())))
     }
@@ -61,31 +61,5 @@ impl Proposal {
     /// What its KIP or discussion says against it, after the name of that source.
     pub(crate) fn reason(&self) -> Option<String> {
         self.reason.as_ref().map(|[source, reason]| format!("{source}: {reason}"))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::route::kafka_bugs_named;
-    use fencepost_registry::Registry;
-
-    #[test]
-    fn every_name_of_a_design_opens_that_design_in_any_spelling() {
-        let registry = Registry::shipped();
-        for (name, ours) in Proposal::names() {
-            let spellings =
-                [name.to_uppercase(), name.replace('-', "_"), format!("Consumer#{}()", name.replace('-', ""))];
-            for spelling in spellings {
-                assert_eq!(Proposal::named(&spelling).map(|(own, _)| own), Some(ours), "{spelling}");
-            }
-            assert!(kafka_bugs_named(name).is_empty(), "{name} is also the name of a bug");
-            let proposal = &designs().proposals[ours];
-            let instance = registry.resolve(&proposal.configuration).expect("a configuration");
-            assert!(proposal.property.iter().all(|id| instance.find_property(id).is_ok()), "{ours}");
-        }
-        assert!(
-            ["", "seek(offset)", "find/offsets", "find-offsets*"].iter().all(|name| Proposal::named(name).is_none())
-        );
     }
 }

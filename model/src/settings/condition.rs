@@ -16,11 +16,11 @@ const NAMED_SOURCES: usize = 3;
 
 /// What each claim that a setting rules a bug out assumes. A file has only today's value, but eligible leader replicas,
 /// groups, compacted logs and remote segments outlive their switches.
-pub(crate) const ASSUMPTION: &str = "the setting has never had another value";
+pub const ASSUMPTION: &str = "the setting has never had another value";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Effect {
+pub enum Effect {
     RulesOut,
     MakesRarer,
     /// People expect the setting to help, but it does not.
@@ -31,7 +31,7 @@ pub(crate) enum Effect {
 
 /// One condition, compared with the user's settings.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct Check {
+pub struct Check {
     pub(crate) setting: &'static str,
     /// Such as `replication.factor is 1`. If the effect is `none`, only the setting's name.
     condition: &'static str,
@@ -80,7 +80,7 @@ impl Settings {
     ///
     /// # Panics
     /// If the condition is not valid. A test checks all built-in ones.
-    pub(crate) fn check(&self, condition: &'static str, effect: Effect, release: KafkaRelease) -> Option<Check> {
+    pub fn check(&self, condition: &'static str, effect: Effect, release: KafkaRelease) -> Option<Check> {
         let (name, test) = condition.split_once(' ').unwrap_or((condition, ""));
         let setting = Setting::named(name).unwrap_or_else(|| panic!("`{condition}` names no known setting"));
         let default = setting.default(release)?;
@@ -159,7 +159,7 @@ fn described<'a>(setting: &Setting, values: impl Iterator<Item = &'a Value>) -> 
 
 impl Check {
     /// The checks that together rule a bug out, if any do. Each topic or client may meet another one.
-    pub(crate) fn ruling_out(checks: &[Self]) -> Vec<&Self> {
+    pub fn ruling_out(checks: &[Self]) -> Vec<&Self> {
         let ruling = || checks.iter().filter(|check| check.effect == Effect::RulesOut);
         if let Some(alone) = ruling().find(|check| check.met == Some(true)) {
             return vec![alone];

@@ -9,8 +9,8 @@ use serde::Serialize;
 use super::minimum::{ELR, MINIMUM, WITHOUT_ELR};
 use super::{Effect, Role, Setting, Settings};
 
-struct Kind {
-    condition: &'static str,
+pub struct Kind {
+    pub condition: &'static str,
     /// What to do, and what that costs. With ELR, `minimum` has the advice instead.
     action: &'static str,
     /// Completes "With this value, ...".
@@ -19,7 +19,7 @@ struct Kind {
     example: Option<&'static str>,
 }
 
-const KINDS: [Kind; 5] = [
+pub const KINDS: [Kind; 5] = [
     Kind {
         condition: "acks is below all",
         action: "Set acks=all. Each write then waits for the whole ISR.",
@@ -56,8 +56,8 @@ const KINDS: [Kind; 5] = [
 ];
 
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct Loss {
-    pub(crate) setting: &'static str,
+pub struct Loss {
+    pub setting: &'static str,
     /// Whole sentences. Backticks enclose a command.
     pub(crate) action: String,
     pub(crate) harm: &'static str,
@@ -70,10 +70,10 @@ pub(crate) struct Loss {
 
 /// What the settings mean for acknowledged records.
 #[derive(Default)]
-pub(crate) struct Losses {
-    pub(crate) permitted: Vec<Loss>,
+pub struct Losses {
+    pub permitted: Vec<Loss>,
     /// The settings that are unknown, and may permit others.
-    pub(crate) unknown: Vec<&'static str>,
+    pub unknown: Vec<&'static str>,
     /// The advice for a minimum that is safe in the user's files, but that ELR can override.
     pub(crate) doubt: Option<String>,
     /// True if the brokers' dynamic values would decide an unknown setting.
@@ -114,7 +114,7 @@ impl Settings {
 
     /// The losses that the settings permit in `release`. `installed` is the release that the cluster comes from,
     /// because an upgrade keeps the levels of features.
-    pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> Losses {
+    pub fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> Losses {
         let (mut losses, mut unknown, mut doubt) = (Vec::new(), Vec::new(), None);
         let mut needs_dynamic_values = false;
         for Kind { condition, action, harm, example } in KINDS {
@@ -161,54 +161,5 @@ impl Settings {
             }
         }
         Losses { permitted: losses, unknown, doubt, needs_dynamic_values }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    /// Each setting's lines, from the safest to the least safe. An empty line leaves the setting out.
-    const LINES: [[&str; 3]; 5] = [
-        ["acks=all", "", "acks=1"],
-        ["default.replication.factor=3", "", "default.replication.factor=1"],
-        ["unclean.leader.election.enable=false", "", "unclean.leader.election.enable=true"],
-        ["min.insync.replicas=2", "", "min.insync.replicas=1"],
-        ["eligible.leader.replicas.version=1", "", "eligible.leader.replicas.version=0"],
-    ];
-
-    fn listed(head: &str, levels: [usize; 5], release: KafkaRelease) -> Vec<&'static str> {
-        let mut settings = Settings::default();
-        let lines = LINES.iter().zip(levels).map(|(lines, level)| lines[level]);
-        let mut lines: Vec<_> = lines.collect();
-        // Kafka ignores a feature in a node's file.
-        let feature = format!("metadata.version=3.3\n{}", lines.pop().expect("a line"));
-        settings.read("features", feature.as_bytes()).expect("a valid file");
-        let text = format!("{head}\nnum.io.threads=8\n{}", lines.join("\n"));
-        settings.read("file", text.as_bytes()).expect("a valid file");
-        settings.losses(release, release).permitted.iter().map(|loss| loss.setting).collect()
-    }
-
-    proptest! {
-        #[test]
-        fn a_less_safe_setting_never_shortens_the_list(
-            levels in prop::array::uniform5(0..3usize),
-            changed in 0..5usize,
-            head in prop::sample::select(vec!["", "node.id=1", "process.roles=broker", "process.roles=controller"]),
-            release in prop::sample::select(vec!["0.10.2", "2.8", "3.9.1", "4.0", "4.4"]),
-        ) {
-            let release = KafkaRelease::named(release).expect("a release");
-            let before = listed(head, levels, release);
-            for level in levels[changed]..3 {
-                let mut worse = levels;
-                worse[changed] = level;
-                let after = listed(head, worse, release);
-                prop_assert!(before.iter().all(|setting| after.contains(setting)), "{before:?} became {after:?}");
-                let setting = KINDS[changed].condition.split(' ').next().expect("a name");
-                prop_assert!(level < 2 || after.contains(&setting), "{setting} is not in {after:?}");
-            }
-        }
     }
 }

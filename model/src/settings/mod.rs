@@ -16,8 +16,8 @@
 //! | `versions` | the releases that a version may mean |
 
 mod compose;
-mod condition;
-mod losses;
+pub(crate) mod condition;
+pub(crate) mod losses;
 mod manifests;
 mod minimum;
 mod mode;
@@ -26,9 +26,9 @@ mod programs;
 mod reading;
 mod returns;
 mod syntax;
-mod table;
+pub(crate) mod table;
 mod tree;
-mod versions;
+pub(crate) mod versions;
 
 use fencepost_bugs::KafkaRelease;
 use indexmap::IndexMap;
@@ -38,8 +38,6 @@ pub(crate) use self::losses::{Loss, Losses};
 pub(crate) use self::mode::Mode;
 pub(crate) use self::returns::Returns;
 use self::syntax::{Listing, Origin, Weight};
-#[cfg(test)]
-pub(crate) use self::table::Scope;
 pub(crate) use self::table::Setting;
 pub(crate) use self::versions::{Version, oldest_line};
 
@@ -121,14 +119,14 @@ struct Value {
 
 /// Everything that the user has said about a cluster and its clients.
 #[derive(Default)]
-pub(crate) struct Settings {
+pub struct Settings {
     /// By role and name. Dynamic settings are named by their node's id, and a node or a client by its place in a file.
     entities: IndexMap<(Role, String), Entity>,
     /// Each file, and whose settings it has.
     pub(crate) files: Vec<(String, String)>,
     /// The number of keys that no finding depends on. Their values are not kept, because they may be passwords.
     pub(crate) ignored: usize,
-    pub(crate) warnings: Vec<String>,
+    pub warnings: Vec<String>,
     /// The versions of Kafka that the files name.
     pub(crate) versions: Vec<versions::Mention>,
     pub(crate) mode: Mode,
@@ -142,7 +140,7 @@ pub(crate) struct Settings {
 
 impl Settings {
     /// Gives every broker, topic or client this value, which [`Setting::parse`] has returned.
-    pub(crate) fn set(&mut self, setting: &'static Setting, text: String) {
+    pub fn set(&mut self, setting: &'static Setting, text: String) {
         let value = Value::new(setting.name, text, "--set".to_owned(), Origin::Plain);
         self.entities.entry((Role::CommandLine, String::new())).or_default().values.insert(setting.name, vec![value]);
     }

@@ -21,7 +21,7 @@ These commands print a cluster's settings in a form that --config reads:
 
 impl Settings {
     /// Adds the settings in one file. The error has the file's name and the line.
-    pub(crate) fn read(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
+    pub fn read(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
         let text = decode(bytes, encoding(file, bytes)).map_err(|error| format!("{file}: {error}"))?;
         self.mode.scan(file, &text);
         let mut content = content(file, &text, &mut self.services).map_err(|cause| format!("{cause}\n{COMMANDS}"))?;

@@ -4,7 +4,7 @@ use fencepost_bugs::KafkaRelease;
 
 /// Where a setting is made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Scope {
+pub enum Scope {
     /// On a topic. Brokers have the default under this name.
     Topic(&'static str),
     Broker,
@@ -38,9 +38,9 @@ pub(super) enum Reader {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Setting {
-    pub(crate) name: &'static str,
-    pub(crate) scope: Scope,
+pub struct Setting {
+    pub name: &'static str,
+    pub scope: Scope,
     pub(super) kind: Kind,
     /// Each default with its first release. The setting does not exist before the first. An empty default is "unset".
     defaults: &'static [(&'static str, &'static str)],
@@ -199,7 +199,7 @@ pub(super) fn version(text: &str, internal: u8) -> Option<[u8; 4]> {
 
 impl Setting {
     /// Finds a setting by the topic's name or the broker's.
-    pub(crate) fn named(name: &str) -> Option<&'static Self> {
+    pub fn named(name: &str) -> Option<&'static Self> {
         SETTINGS.iter().find(|setting| setting.name == name || setting.broker_name() == name)
     }
 

@@ -24,16 +24,16 @@ static DISTINCT: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
 
 /// What one version says about a release.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Version {
+pub struct Version {
     /// The oldest release that it may mean.
-    pub(crate) first: KafkaRelease,
+    pub first: KafkaRelease,
     /// The other ones that can differ from it, in ascending order.
     pub(crate) later: Vec<KafkaRelease>,
 }
 
 impl Version {
     /// Accepts what [`KafkaRelease::named`] accepts.
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub fn named(name: &str) -> Option<Self> {
         let first = KafkaRelease::named(name)?;
         let full = first.to_string();
         let (without_patch, _) = full.rsplit_once('.').expect("a release has a patch number");
@@ -49,7 +49,7 @@ impl Version {
         Self { first: release, later: Vec::new() }
     }
 
-    pub(crate) fn releases(&self) -> impl Iterator<Item = KafkaRelease> {
+    pub fn releases(&self) -> impl Iterator<Item = KafkaRelease> {
         std::iter::once(self.first).chain(self.later.iter().copied())
     }
 }

@@ -15,12 +15,12 @@ use super::{Story, Timing};
 const UNDECIDED: &str = "The story was not told to its end, so this says nothing about Kafka.";
 
 /// The result of a story's search.
-pub(crate) struct StoryResult {
-    pub(crate) played: Played,
+pub struct StoryResult {
+    pub played: Played,
     /// The step that cannot happen in any run. `None` if a limit may be the reason.
-    pub(crate) impossible: Option<Impossible>,
+    pub impossible: Option<Impossible>,
     /// The limit that kept some run from taking a step. Only the violations are then results.
-    pub(crate) limit: Option<Impossible>,
+    pub limit: Option<Impossible>,
     /// Why the consumer does not read on after the last step.
     pub(crate) stall: Option<String>,
     /// The steps that had no effect, the work that was left, and the properties that were not checked.
@@ -29,17 +29,17 @@ pub(crate) struct StoryResult {
 
 /// A step at which the story stops.
 #[derive(Clone)]
-pub(crate) struct Impossible {
+pub struct Impossible {
     /// Its number in the file, from 1. The end of the story has the number after the last step.
     pub(crate) step: usize,
     /// Sentences with the reason.
-    pub(crate) text: String,
+    pub text: String,
     /// The sentence that names the method in Kafka which refuses the step.
     pub(crate) check: Option<String>,
 }
 
 impl Story {
-    pub(crate) fn tell(&self, instance: &dyn ModelInstance, limits: &Limits) -> StoryResult {
+    pub fn tell(&self, instance: &dyn ModelInstance, limits: &Limits) -> StoryResult {
         let (Play { played, used_holds, .. }, waits) = self.search(instance, limits);
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));

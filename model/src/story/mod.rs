@@ -14,14 +14,12 @@
 
 mod bounds;
 mod coverage;
-mod ending;
+pub(crate) mod ending;
 mod room;
 mod schedule;
 mod shipped;
 mod syntax;
-#[cfg(test)]
-mod tests;
-mod vocabulary;
+pub(crate) mod vocabulary;
 mod waits;
 
 use std::sync::Arc;
@@ -45,7 +43,7 @@ use crate::cause::{Diagnoser, StorySearch};
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Deserialize, strum::Display, clap::ValueEnum)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Timing {
+pub enum Timing {
     /// The system settles before each step, apart from what is held.
     #[default]
     Rest,
@@ -58,7 +56,7 @@ pub(crate) enum Timing {
 /// A story fixes the order of its own steps, and its search tries every order of the routine work between them. The
 /// bounds follow from the steps, so each step has room unless `beyond` names it.
 #[derive(Clone)]
-pub(crate) struct Story {
+pub struct Story {
     pub(crate) title: Option<String>,
     pub(crate) timing: Timing,
     /// The number of the step that the file expects to be impossible.
@@ -85,7 +83,7 @@ type Replaced = (Vec<String>, Option<Arc<dyn ModelInstance>>);
 
 impl Story {
     /// Reads the steps, and builds the configuration in which they run.
-    pub(crate) fn new(
+    pub fn new(
         written: &Written,
         given: Question,
         timing: Timing,
@@ -111,11 +109,7 @@ impl Story {
     }
 
     /// The same steps with another timing, which needs bounds of its own.
-    pub(crate) fn with_timing(
-        &self,
-        timing: Timing,
-        registry: &Registry,
-    ) -> Result<(Self, ResolvedConfig), QuestionError> {
+    pub fn with_timing(&self, timing: Timing, registry: &Registry) -> Result<(Self, ResolvedConfig), QuestionError> {
         let base = configured(&self.given, Vec::new(), registry)?;
         Self::of_steps(self.steps.clone(), self.given.clone(), &base, timing, registry)
     }
@@ -200,7 +194,7 @@ impl Story {
         self.steps[..self.steps.len() - 1].iter().map(|step| step.text.as_str())
     }
 
-    pub(crate) fn play(&self, instance: &dyn ModelInstance, limits: &Limits) -> Played {
+    pub fn play(&self, instance: &dyn ModelInstance, limits: &Limits) -> Played {
         self.search(instance, limits).0.played
     }
 

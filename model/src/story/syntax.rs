@@ -10,7 +10,7 @@ use super::vocabulary::{Vocabulary, When, is_spelling};
 
 /// A YAML value as the user wrote it. A mapping keeps a repeated key, so that no line is silently ignored.
 #[derive(Clone, Debug)]
-pub(crate) enum Written {
+pub enum Written {
     /// YAML's `null`, which also stands for a missing value.
     Null,
     Text(String),
@@ -101,13 +101,13 @@ impl Written {
 
 /// A verb with one word per argument. An empty word matches any value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Pattern {
+pub struct Pattern {
     pub(super) verb: &'static str,
-    pub(super) arguments: Vec<&'static str>,
+    pub arguments: Vec<&'static str>,
 }
 
 impl Pattern {
-    pub(super) fn fits(&self, step: &Move) -> bool {
+    pub fn fits(&self, step: &Move) -> bool {
         let fits = |(wanted, value): (&&str, &&str)| wanted.is_empty() || value.split('|').any(|word| word == *wanted);
         self.verb == step.verb && self.arguments.iter().zip(&step.arguments).all(fits)
     }
@@ -141,7 +141,7 @@ pub(super) enum Kind {
 }
 
 #[derive(Clone)]
-pub(super) struct Step {
+pub struct Step {
     pub(super) kind: Kind,
     /// The step as the user wrote it, on one line.
     pub(super) text: String,
@@ -150,14 +150,14 @@ pub(super) struct Step {
 }
 
 impl Step {
-    pub(super) fn event(&self) -> Option<&Pattern> {
+    pub fn event(&self) -> Option<&Pattern> {
         if let Kind::Event(pattern) = &self.kind { Some(pattern) } else { None }
     }
 }
 
 impl Vocabulary {
     /// Returns the steps, and then one that releases everything.
-    pub(super) fn steps(&'static self, written: &Written) -> Result<Vec<Step>, String> {
+    pub fn steps(&'static self, written: &Written) -> Result<Vec<Step>, String> {
         let Written::List(items) = written else {
             return Err("`steps` must be a list; start each step with `- `".to_owned());
         };
@@ -263,7 +263,7 @@ impl Vocabulary {
     }
 
     /// A step of the model as a story would name it, without the defaults.
-    pub(super) fn written(&self, step: &Move) -> String {
+    pub fn written(&self, step: &Move) -> String {
         let all = self.verbs[step.verb].takes.iter().zip(&step.arguments).enumerate();
         let given =
             all.filter(|(_, ((_, words), value))| value.split('|').all(|word| words.default.as_deref() != Some(word)));

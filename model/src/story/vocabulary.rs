@@ -9,30 +9,30 @@ use serde_json::{Map, Value, json};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Vocabulary {
+pub struct Vocabulary {
     pub(super) nodes: Words,
     /// What a story's search has only if a step mentions it, each with the words of the holds that do.
     pub(super) optional: IndexMap<String, Vec<String>>,
     /// The words of steps that need a feature of Kafka, and the flags that do. `history.yaml` has the other bounds.
     #[serde(default)]
     pub(super) features: IndexMap<String, Vec<String>>,
-    pub(super) verbs: IndexMap<String, Verb>,
+    pub verbs: IndexMap<String, Verb>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Verb {
+pub struct Verb {
     #[serde(default)]
-    pub(super) takes: IndexMap<String, Words>,
+    pub takes: IndexMap<String, Words>,
     #[serde(default)]
-    pub(super) when: When,
-    pub(super) does: String,
+    pub when: When,
+    pub does: String,
 }
 
 /// When a verb's steps also happen by themselves.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(super) enum When {
+pub enum When {
     #[default]
     Never,
     /// Whenever the model calls the step routine, unless a later line names it.
@@ -46,12 +46,12 @@ pub(super) enum When {
 /// The values of an argument. In the file, `0..3` is a range, `=` marks the default, and `?` lets a story leave it open.
 #[derive(Deserialize)]
 #[serde(from = "String")]
-pub(super) struct Words {
+pub struct Words {
     pub(super) all: Vec<String>,
-    pub(super) default: Option<String>,
-    pub(super) is_required: bool,
+    pub default: Option<String>,
+    pub is_required: bool,
     /// The values as a message lists them.
-    pub(super) text: String,
+    pub text: String,
 }
 
 impl From<String> for Words {
@@ -83,7 +83,7 @@ impl Words {
     }
 }
 
-pub(crate) fn vocabularies() -> &'static IndexMap<String, Vocabulary> {
+pub fn vocabularies() -> &'static IndexMap<String, Vocabulary> {
     static ALL: LazyLock<IndexMap<String, Vocabulary>> = LazyLock::new(|| {
         yaml::from_str(include_str!("verbs.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });

@@ -71,16 +71,3 @@ fn has_cases(entry: &Entry) -> bool {
 pub(crate) fn ids(entry: &Entry) -> impl Iterator<Item = TraceId> {
     entry.goals.iter().flat_map(Goal::trace_ids).cloned().chain(case_ids(entry))
 }
-
-#[cfg(test)]
-mod tests {
-    use fencepost_registry::Registry;
-
-    #[test]
-    fn every_built_in_model_writes_a_random_path_unless_it_is_a_port() {
-        for entry in Registry::shipped().protocols {
-            let trace = super::of(entry.instances[0].as_ref()).simulated(0, 0, 8);
-            assert_eq!(trace.is_ok(), !entry.name.starts_with("tla-"), "{}: {trace:?}", entry.name);
-        }
-    }
-}

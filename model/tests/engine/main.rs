@@ -57,4 +57,5 @@ mod starter;
 mod stories;
 mod toy;
 mod upstream;
+mod values;
 mod world;

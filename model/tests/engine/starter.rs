@@ -100,11 +100,11 @@ fn the_starter_with_three_brokers_does_what_its_header_says() {
 
 #[test]
 fn the_starter_with_three_brokers_names_what_it_avoids() {
-    let parts = ["brokers: 3", "min_isr: 2", "avoid the finding lost-ack", "misses these bugs", "unconditional: true"];
+    let parts = ["brokers: 3", "min_isr: 2", "avoid the finding lost-ack", "run `hunt` too", "unconditional: true"];
     expect(&Folder::new(), "check replication/4.4/starter-3-brokers --print-config", 0, &parts);
 }
 
 #[test]
-fn the_first_starter_names_what_it_misses() {
-    expect(&Folder::new(), "check replication/4.4/starter --print-config", 0, &["KIP-279", "`starter-2` miss fewer"]);
+fn the_first_starter_leads_to_the_latest() {
+    expect(&Folder::new(), "check replication/4.4/starter --print-config", 0, &["start from the bounds `starter-2`"]);
 }

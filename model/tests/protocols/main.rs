@@ -1,5 +1,6 @@
 //! Tests of the protocol models.
 
+mod catalogue;
 mod compaction_bounds;
 mod compaction_findings;
 mod consumer_budgets;
@@ -15,6 +16,7 @@ mod own_bounds;
 mod parity;
 mod promises;
 mod random_bounds;
+mod registry;
 mod replication_bounds;
 mod replication_moves;
 mod replication_tables;

@@ -15,21 +15,21 @@ use fencepost_engine::comparison::Timing;
 /// The limit of a first attempt.
 const FIRST_STATES: u64 = 3_000;
 /// A larger graph takes too much memory.
-const MOST_STATES: u64 = 1_000_000;
+pub const MOST_STATES: u64 = 1_000_000;
 /// One more fault takes about this many times as many states. So does a race, and a repeated attempt gets that many.
 const GROWTH: u64 = 3;
 /// Building two configurations takes as long as this many states.
 const LEAST_WORK: u64 = 300;
 
 /// The index of a size or a seed, and the level of each fault.
-pub(super) type Point = (usize, Vec<usize>);
+pub type Point = (usize, Vec<usize>);
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Rung {
-    pub(super) point: Point,
-    pub(super) timing: Timing,
+pub struct Rung {
+    pub point: Point,
+    pub timing: Timing,
     /// The expected number of states.
-    estimate: u64,
+    pub estimate: u64,
     heat: Heat,
 }
 
@@ -45,7 +45,7 @@ enum Heat {
 
 impl Rung {
     /// The most states that the baseline's graph may have.
-    pub(super) fn limit(&self) -> u64 {
+    pub fn limit(&self) -> u64 {
         (GROWTH * self.estimate).clamp(FIRST_STATES, MOST_STATES)
     }
 
@@ -70,7 +70,7 @@ struct Queue {
 }
 
 #[derive(Default)]
-pub(super) struct Ladder {
+pub struct Ladder {
     sizes: usize,
     /// The number of levels of each fault.
     levels: Vec<usize>,
@@ -83,7 +83,7 @@ pub(super) struct Ladder {
 
 impl Ladder {
     /// The indices of the seeds follow those of the sizes.
-    pub(super) fn new(sizes: usize, seeds: usize, levels: Vec<usize>) -> Self {
+    pub fn new(sizes: usize, seeds: usize, levels: Vec<usize>) -> Self {
         let mut ladder = Self { sizes, levels, ..Self::default() };
         for index in 0..sizes + seeds {
             let heat = if index < sizes { Heat::Cold } else { Heat::Seed };
@@ -123,7 +123,7 @@ impl Ladder {
     }
 
     /// The next comparison. Its expected work is charged at once, so that several can run together.
-    pub(super) fn take(&mut self) -> Option<Rung> {
+    pub fn take(&mut self) -> Option<Rung> {
         loop {
             let due = |(key, queue): (&QueueKey, &Queue)| {
                 let Reverse((_, rung)) = queue.waiting.peek()?;
@@ -141,7 +141,7 @@ impl Ladder {
     }
 
     /// Returns a comparison whose graph had more states than its limit. `seems_idle` is asked once for a seed.
-    pub(super) fn retry(&mut self, mut rung: Rung, seems_idle: impl FnOnce() -> bool) {
+    pub fn retry(&mut self, mut rung: Rung, seems_idle: impl FnOnce() -> bool) {
         // It has cost only the baseline's graph.
         self.charge(&rung, rung.limit() / 2);
         if rung.is_seed() && rung.estimate == 0 && !self.acting.contains(&rung.point) && seems_idle() {
@@ -158,7 +158,7 @@ impl Ladder {
     }
 
     /// `acts` is true if the two graphs differed.
-    pub(super) fn finish(&mut self, rung: &Rung, states: u64, acts: bool) {
+    pub fn finish(&mut self, rung: &Rung, states: u64, acts: bool) {
         self.charge(rung, states);
         let Rung { point, timing, .. } = rung.clone();
         self.finished.insert((timing, point.clone()), states);
@@ -198,46 +198,5 @@ impl Ladder {
             largest = largest.max(*self.finished.get(&(timing, subset))?);
         }
         Some(largest)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The points of the comparisons in a race, in their order.
-    fn order(mut ladder: Ladder, acts: &dyn Fn(&Point) -> bool) -> Vec<Point> {
-        let mut all = Vec::new();
-        while let Some(rung) = ladder.take() {
-            ladder.finish(&rung, 1000, acts(&rung.point));
-            all.extend((rung.timing == Timing::Any).then_some(rung.point));
-        }
-        all
-    }
-
-    #[test]
-    fn every_combination_of_a_size_comes_once_and_an_idle_seed_gets_no_fault() {
-        let all = order(Ladder::new(1, 1, vec![1, 2]), &|_| false);
-        assert_eq!(all.iter().collect::<BTreeSet<_>>().len(), all.len());
-        assert_eq!(all.len(), 2 * 3 + 1);
-        assert_eq!(all[0].0, 1, "the seed goes first");
-    }
-
-    #[test]
-    fn bounds_next_to_an_effect_come_before_the_other_pairs() {
-        let all = order(Ladder::new(1, 0, vec![1; 6]), &|point| point.1[5] == 1);
-        let pairs: Vec<_> = all.iter().filter(|point| point.1.iter().sum::<usize>() == 2).collect();
-        assert!(pairs[..5].iter().all(|point| point.1[5] == 1), "{pairs:?}");
-    }
-
-    #[test]
-    fn a_graph_that_is_too_large_returns_with_a_higher_limit_until_the_most() {
-        let mut ladder = Ladder::new(1, 0, Vec::new());
-        let mut limits = Vec::new();
-        while let Some(rung) = ladder.take() {
-            limits.extend((rung.timing == Timing::Any).then_some(rung.limit()));
-            ladder.retry(rung, || false);
-        }
-        assert!(limits.is_sorted_by(|one, next| one < next) && limits.last() == Some(&MOST_STATES), "{limits:?}");
     }
 }

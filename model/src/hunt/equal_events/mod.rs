@@ -15,7 +15,7 @@
 mod bounds;
 mod differences;
 mod harms;
-mod ladder;
+pub(crate) mod ladder;
 mod off;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,7 +51,7 @@ const OFF_SHARE: u32 = 8;
 /// What the comparison of equal events has covered.
 #[derive(Clone, Default, Serialize, serde::Deserialize, schemars::JsonSchema)]
 #[serde(default)]
-pub(super) struct Covered {
+pub struct Covered {
     /// The sets of bounds in which both graphs were built and compared to the end.
     pub(super) bounds: usize,
     /// Those of them that were compared only without a race.

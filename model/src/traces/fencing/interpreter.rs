@@ -28,8 +28,8 @@ use fencepost_fixtures::variants::FencingRules;
 pub struct Interpreter {
     setting: Setting,
     /// The rules of the current coordinator.
-    rules: FencingRules,
-    coordinator: Coordinator,
+    pub rules: FencingRules,
+    pub coordinator: Coordinator,
     held: Option<Held>,
     held_configured: bool,
     /// The responses that wait for the high watermark, in order.
@@ -492,37 +492,5 @@ impl Interpreter {
             staged: Some(staged),
             members: self.members.iter().map(|name| (name.clone(), self.member(name))).collect(),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use fencepost_fixtures::variants::CurrentEpoch;
-
-    use super::*;
-    use crate::traces::fencing::naming::{Naming, configure, setup_operations};
-    use fencepost_fencing::message::{self, Msg};
-
-    #[test]
-    fn an_exported_commit_follows_the_rule_current_epoch() -> Result<(), String> {
-        let rules = configurations::rules("kafka-4.4").ok_or("no such variant")?;
-        let setting = Setting { rules, bugs: Bugs::default(), bounds: Bounds::BASE };
-        let mut interpreter = Interpreter::new(&configure(&setting)?, rules, Bugs::default(), false)?;
-        for operation in setup_operations(&setting, &mut 0)? {
-            interpreter.apply(&operation)?;
-        }
-        // Member b is behind the target, and commits a partition of member a with its current epoch.
-        interpreter.coordinator.assignment_epoch += 1;
-        let commit = message::Commit { slot: 1, epoch: 2, partitions: Partitions::one(0), id: 1, grip: 0 };
-        for msg in [Msg::Commit(commit), Msg::TxnCommit(commit)] {
-            let operation = Naming { setting: &setting }.message(&msg)?.ok_or("no operation")?;
-            for (rule, error) in
-                [(CurrentEpoch::Trusted, None), (CurrentEpoch::CheckedWhileBehind, Some(KafkaError::StaleMemberEpoch))]
-            {
-                interpreter.rules.current_epoch = rule;
-                assert_eq!(interpreter.apply(&operation)?.error, error, "{rule:?}");
-            }
-        }
-        Ok(())
     }
 }

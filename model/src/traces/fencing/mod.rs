@@ -6,7 +6,7 @@
 //! that the model did not do.
 
 pub mod interpreter;
-mod naming;
+pub(crate) mod naming;
 mod replay;
 mod steps;
 

@@ -30,8 +30,8 @@ fn released(release: Release) -> &'static str {
 }
 
 /// Translates the model's indices and messages for one configuration.
-pub(super) struct Naming<'a> {
-    pub(super) setting: &'a Setting,
+pub struct Naming<'a> {
+    pub setting: &'a Setting,
 }
 
 impl Naming<'_> {
@@ -98,7 +98,7 @@ impl Naming<'_> {
     }
 
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn message(&self, msg: &Msg) -> Result<Option<Operation>, String> {
+    pub fn message(&self, msg: &Msg) -> Result<Option<Operation>, String> {
         Ok(Some(match msg {
             Msg::Heartbeat(heartbeat) => Operation::Heartbeat(self.heartbeat(heartbeat)?),
             Msg::Commit(commit) => Operation::Commit(Commit {
@@ -223,7 +223,7 @@ pub(super) fn name(operation: &mut Operation, number: &mut u32) -> Result<(), St
     Ok(())
 }
 
-pub(super) fn configure(setting: &Setting) -> Result<Configure, String> {
+pub fn configure(setting: &Setting) -> Result<Configure, String> {
     let bounds = &setting.bounds;
     let mut topics = BTreeMap::from([("t".parse::<TopicName>()?, u16::from(bounds.topics.t))]);
     if bounds.topics.u > 0 {
@@ -240,7 +240,7 @@ pub(super) fn configure(setting: &Setting) -> Result<Configure, String> {
     })
 }
 
-pub(super) fn setup_operations(setting: &Setting, number: &mut u32) -> Result<Vec<Operation>, String> {
+pub fn setup_operations(setting: &Setting, number: &mut u32) -> Result<Vec<Operation>, String> {
     let naming = Naming { setting };
     let held = setting.bounds.fail_overs > 0;
     let all = naming.partitions(Partitions::first(setting.bounds.topics.count()));

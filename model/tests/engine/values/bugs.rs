@@ -1,14 +1,11 @@
 //! The catalogue agrees with the recorded runs, and the history with the models.
 
-use fencepost_bugs::Bug;
-use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::{Bug, KafkaRelease};
 use fencepost_engine::protocol::Aim;
+use fencepost_model::testing::bugs::{DemoResult, Presence, in_words, is_modelled, lines, model_shows, runs, search};
+use fencepost_model::testing::embedded::{MODELS, Model};
 use fencepost_registry::config::Question;
 use fencepost_registry::{GENERAL, Registry};
-
-use super::{Presence, in_words, is_modelled, lines, search};
-use crate::demos::{DemoResult, runs};
-use crate::embedded::MODELS;
 
 fn release(name: &str) -> KafkaRelease {
     KafkaRelease::named(name).expect("a release")
@@ -58,7 +55,7 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
     let (mut differing, mut compared) = (Vec::new(), 0);
     for finding in Bug::findings().filter(|finding| !finding.path.is_empty()) {
         for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.protocol, *ran)) {
-            let is_shown = super::presence::model_shows(finding.name, ran);
+            let is_shown = model_shows(finding.name, ran);
             let differs = run.bug != DemoResult::Unknown && is_shown != (run.bug == DemoResult::Present);
             differing.extend(differs.then(|| format!("{} is {:?} on {ran}", finding.name, run.bug)));
             compared += 1;
@@ -134,7 +131,7 @@ fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
     let mut releases = lines();
     releases.extend(Bug::past().flat_map(|bug| bug.fixed_in.iter().copied()));
     releases.sort_unstable();
-    for protocol in MODELS.iter().map(crate::embedded::Model::name) {
+    for protocol in MODELS.iter().map(Model::name) {
         let modelled = releases.iter().filter(|release| is_modelled(protocol, **release)).map(|release| {
             let question = Question { base: format!("{protocol}/{release}/{GENERAL}"), ..Question::default() };
             (*release, registry.configure(&question).expect("a release").rules)

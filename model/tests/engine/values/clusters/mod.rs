@@ -3,17 +3,14 @@
 
 mod cluster;
 
+use self::cluster::{Cluster, Dice, Output, Source};
+use fencepost_bugs::{Bug, KafkaRelease};
+use fencepost_model::testing::bugs::claims_of;
+use fencepost_model::testing::settings::{Check, Effect, Scope, Setting, Settings, Version};
+use proptest::prelude::*;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
-
-use fencepost_bugs::KafkaRelease;
-use proptest::prelude::*;
 use strum::VariantArray;
-
-use self::cluster::{Cluster, Dice, Output, Source};
-use crate::bugs::claims::claims_of;
-use crate::settings::{Check, Effect, Scope, Setting, Settings, Version};
-use fencepost_bugs::Bug;
 
 /// For each bug, the conditions that rule it out.
 static CLAIMS: LazyLock<BTreeSet<Vec<&str>>> = LazyLock::new(|| {

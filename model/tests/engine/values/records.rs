@@ -1,14 +1,11 @@
-use fencepost_bugs::Bug;
-use fencepost_bugs::KafkaRelease;
-use fencepost_registry::Registry;
+//! The embedded results agree with the models.
 
-use super::claims::checker;
-use super::presence::shown;
-use crate::bugs::claims::key;
-use crate::bugs::claims::{checked_on, claims_of, unused_feature};
-use crate::bugs::presence::model_shows;
-use crate::embedded::{MODELS, Record, records};
-use crate::settings::Effect;
+use fencepost_bugs::{Bug, KafkaRelease};
+use fencepost_model::testing::bugs::{checked_on, claims_of, key, model_shows, unused_feature};
+use fencepost_model::testing::embedded::{MODELS, Record, records};
+use fencepost_model::testing::records::{checker, shown};
+use fencepost_model::testing::settings::Effect;
+use fencepost_registry::Registry;
 
 #[test]
 fn the_record_has_the_findings_that_the_models_show_in_recent_releases() {

@@ -1,14 +1,13 @@
 //! Laws that the reports keep for every known release, and for many settings.
 
-use fencepost_bugs::KafkaRelease;
+use fencepost_bugs::{Bug, KafkaRelease};
+use fencepost_model::testing::assessment::{
+    Assessment, Given, KNOWN, actions_report, json_report, lookup_report, text_report,
+};
+use fencepost_model::testing::bugs::{Match, runs};
+use fencepost_model::testing::settings::{ASSUMPTION, Setting};
 use proptest::prelude::*;
 use serde_json::Value;
-
-use super::upgrade::KNOWN;
-use super::{Assessment, Given, actions, json, lookup, text};
-use crate::bugs::Match;
-use crate::settings::{ASSUMPTION, Setting};
-use fencepost_bugs::Bug;
 
 /// Values that each rule a bug out, permit a loss, or bring a fixed bug back.
 const VALUES: [(&str, &str); 11] = [
@@ -42,7 +41,7 @@ type Settings = &'static [(&'static str, &'static str)];
 /// Each known release without settings and with ELR off. Each surveyed one also with each value alone, with more and
 /// more of them, and compared with each other one.
 fn cases() -> Vec<(Vec<KafkaRelease>, Settings)> {
-    let surveyed: Vec<_> = crate::bugs::runs("lost-ack").map(|(ran, _)| ran).collect();
+    let surveyed: Vec<_> = runs("lost-ack").map(|(ran, _)| ran).collect();
     assert!(surveyed.len() >= 6);
     let values: &'static [_] = &VALUES;
     let mut all = Vec::new();
@@ -62,8 +61,8 @@ fn cases() -> Vec<(Vec<KafkaRelease>, Settings)> {
 /// The short report on one line, and the JSON of its last release.
 fn reports(releases: &[KafkaRelease], given: &Given) -> (String, Value) {
     let assessments = assess(releases, given);
-    let short = actions::report(&assessments, given).split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut full: Value = serde_json::from_str(&json::report(&assessments, given)).expect("JSON");
+    let short = actions_report(&assessments, given).split_whitespace().collect::<Vec<_>>().join(" ");
+    let mut full: Value = serde_json::from_str(&json_report(&assessments, given)).expect("JSON");
     (short, full["releases"][releases.len() - 1].take())
 }
 
@@ -181,12 +180,12 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
     for (releases, values) in cases() {
         let given = given(values);
         let assessments = assess(&releases, &given);
-        let mut all = actions::report(&assessments, &given);
+        let mut all = actions_report(&assessments, &given);
         // These formats take longer, and only the first lines of their advice depend on the settings.
         if values.is_empty() {
             let past: Vec<_> = Bug::past().map(|bug| Match { bug, symptom: None }).collect();
-            all += &lookup::report(&past, &assessments[releases.len() - 1..], false);
-            all += &text::report(&assessments, &given, false);
+            all += &lookup_report(&past, &assessments[releases.len() - 1..], false);
+            all += &text_report(&assessments, &given, false);
         }
         for target in targets(&all) {
             for bug in Bug::all() {
@@ -218,7 +217,7 @@ fn a_cluster_with_zookeeper_must_migrate_before_it_can_have_elr() {
     {
         let mut given = Given::default();
         given.settings.read("file", format!("broker.id=1\n{line}").as_bytes()).expect("a valid file");
-        let report = actions::report(&assess(&[KafkaRelease::named(release).expect("a release")], &given), &given);
+        let report = actions_report(&assess(&[KafkaRelease::named(release).expect("a release")], &given), &given);
         assert_eq!(report.contains("Migrate to KRaft, upgrade to"), migrates, "{report}");
     }
 }
@@ -229,7 +228,7 @@ fn every_format_states_the_assumption_of_a_setting_that_rules_a_bug_out() {
     for value in VALUES {
         let given = given(&[value]);
         let assessments = assess(&[KafkaRelease::latest()], &given);
-        let report: Value = serde_json::from_str(&json::report(&assessments, &given)).expect("JSON");
+        let report: Value = serde_json::from_str(&json_report(&assessments, &given)).expect("JSON");
         let findings = report["releases"][0]["findings"].as_array().expect("a list");
         for check in findings.iter().flat_map(|one| one["settings"].as_array().expect("a list")) {
             assert_eq!(check["assumes"].as_str(), (check["effect"] == "rules-out").then_some(ASSUMPTION), "{check}");
@@ -237,11 +236,11 @@ fn every_format_states_the_assumption_of_a_setting_that_rules_a_bug_out() {
         let Some(entry) = assessments[0].entries.iter().find(|entry| entry.ruled_out.is_some()) else { continue };
         let twice = [entry.bug; 2].map(|bug| Match { bug, symptom: None });
         for text in [
-            actions::report(&assessments, &given),
-            text::report(&assessments, &given, true),
-            text::report(&assessments, &given, false),
-            lookup::report(&twice[..1], &[], false),
-            lookup::report(&twice, &assessments, false),
+            actions_report(&assessments, &given),
+            text_report(&assessments, &given, true),
+            text_report(&assessments, &given, false),
+            lookup_report(&twice[..1], &[], false),
+            lookup_report(&twice, &assessments, false),
         ] {
             assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains(ASSUMPTION), "{value:?}: {text}");
         }

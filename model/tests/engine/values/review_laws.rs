@@ -1,15 +1,14 @@
-//! The laws of the comparison, on seeded random designs.
+//! The laws of a review, on seeded random designs.
 
-use std::collections::BTreeSet;
-
+use super::with_effort;
 use fencepost_bugs::Bug;
 use fencepost_engine::simulate::Random;
+use fencepost_model::testing::compare::{Effect, Presence};
+use fencepost_model::testing::embedded::MODELS;
+use fencepost_model::testing::hunt::{Entry, Hunt, HuntResult, Label};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-
-use super::{Entry, Hunt, HuntResult, Label, Options};
-use crate::compare::{Effect, Presence};
-use crate::embedded::MODELS;
+use std::collections::BTreeSet;
 
 /// A design with a random fix of a finding, and the same design without it. Another random fix is in both.
 fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
@@ -26,7 +25,7 @@ fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
 
 /// The two sides have different seeds and efforts, so that they find different paths.
 fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> HuntResult {
-    let mut hunt = Hunt::alone(registry, design.clone(), Options::with_effort(1), None).expect("a design");
+    let mut hunt = Hunt::alone(registry, design.clone(), with_effort(1), None).expect("a design");
     hunt.options.seed = seed + 1;
     hunt.set_baseline(baseline.clone()).expect("a design");
     hunt.options.seed = seed;

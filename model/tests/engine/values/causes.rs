@@ -1,13 +1,22 @@
-//! A typo in a limit or a finding must not widen or disable it silently.
+//! The cause of a violation. A typo in a limit or a finding must not widen or disable it silently.
 
 use fencepost_bugs::Bug;
+use fencepost_bugs::limits::{KnownLimits, Scope};
 use fencepost_engine::fair;
 use fencepost_engine::simulate::Random;
+use fencepost_model::testing::cause::{
+    Case, Cause, Diagnoser, Repair, Trigger, between, fitting_limits, repaired, trigger_of,
+};
+use fencepost_model::testing::embedded::MODELS;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
+use serde_json::json;
 
-use super::{Case, Cause, Diagnoser, Repair, Trigger, repaired, trigger_of};
-use fencepost_bugs::limits::{KnownLimits, Scope};
+/// The events that a trigger names.
+fn names<'a>(trigger: &Trigger<'a, impl AsRef<str>>) -> Vec<&'a str> {
+    let all = trigger.0.iter().flat_map(|pattern| pattern.as_ref().split([',', '<', '+', '|']));
+    all.map(|name| name.trim().trim_prefix('!')).collect()
+}
 
 fn all_names_exist(registry: &Registry, protocol: &str) {
     let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
@@ -18,7 +27,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         for name in names {
             assert!(events.iter().any(|event| event == name), "{owner}: {protocol} has no event `{name}`");
         }
-        let refusal = registry.configure(&super::repaired(&question, rules.iter().flatten().copied())).err();
+        let refusal = registry.configure(&repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
     let KnownLimits { scope: Scope { harms, unrelated, except, deleted, .. }, limits, .. } =
@@ -34,10 +43,10 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     assert!(limits.is_empty() || listed == properties, "`harms` of {protocol} must list each of {properties:?} once");
     for (id, trigger) in unrelated {
         assert!(Bug::past().any(|bug| bug.name == *id && bug.protocol == protocol), "{id}");
-        check(id, Trigger(trigger).names().collect(), &[]);
+        check(id, names(&Trigger(trigger)), &[]);
     }
     if !except.is_empty() {
-        check("except", Trigger(except).names().collect(), &[]);
+        check("except", names(&Trigger(except)), &[]);
     }
     for (name, causes) in deleted {
         let is_limit = |name: &String| limits.iter().any(|limit| limit.cause_name() == name);
@@ -47,13 +56,13 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     for limit in limits {
         let rules = [limit.rule, limit.attribution.with, limit.attribution.remains_with];
         let rules = rules.map(|rule| rule.map(|(key, value)| Repair::rule(key, value)));
-        check(limit.title, trigger_of(limit).names().collect(), &rules.each_ref().map(Option::as_ref));
+        check(limit.title, names(&trigger_of(limit)), &rules.each_ref().map(Option::as_ref));
         assert!(harms.contains_key(limit.attribution.worst_harm), "{}: `{}`", limit.name, limit.attribution.worst_harm);
         assert_eq!(limit.reporting_finding().map(|finding| finding.name), limit.attribution.finding);
         assert_eq!(limits.iter().filter(|other| other.cause_name() == limit.cause_name()).count(), 1, "{}", limit.name);
     }
     for finding in Bug::modelled_findings().filter(|finding| finding.protocol == protocol) {
-        check(finding.name, trigger_of(finding).names().collect(), &[Repair::of(finding).as_ref()]);
+        check(finding.name, names(&trigger_of(finding)), &[Repair::of(finding).as_ref()]);
         let model = registry.resolve(finding.configuration).expect("a configuration");
         let script = model.script(&finding.path.parse().expect("a path"));
         let question = Question::parse(finding.configuration).expect("a name");
@@ -69,7 +78,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
 #[test]
 fn every_name_exists_and_each_finding_has_its_trigger_and_conditions_on_its_path() {
     let registry = Registry::shipped();
-    for model in crate::embedded::MODELS {
+    for model in MODELS {
         all_names_exist(&registry, model.name());
     }
 }
@@ -147,7 +156,7 @@ fn a_forgotten_log_start_hides_the_events_of_a_limit_that_remains_with_its_fix()
 
     // These steps have the same events, but only a broken fix lets them fail with the rule.
     let broken = case_of(&diagnoser, &name.replace("fixed", "fixed+start-not-checkpointed"), "T6", "0/3/4/0/5/0");
-    assert!(super::fitting_limits(&broken).any(|limit| limit.attribution.remains_with.is_some()));
+    assert!(fitting_limits(&broken).any(|limit| limit.attribution.remains_with.is_some()));
     assert!(diagnoser.diagnose(&broken).cause.is_new());
 }
 
@@ -174,4 +183,30 @@ fn each_row_of_the_decision_table_has_its_example() {
     }
     let rows = page.lines().filter_map(|line| line.strip_prefix("| ")?.split(' ').next());
     assert_eq!(rows.filter(|row| row.parse::<u8>().is_ok()).collect::<Vec<_>>(), examples);
+}
+
+#[test]
+fn a_value_for_all_brokers_can_drop_several_at_once() {
+    assert!(between(&json!([0, 0, 0, 0]), &json!([2, 2, 2, 2])).contains(&json!([2, 2, 0, 0])));
+    assert!(between(&json!([]), &json!(["A", "B", "C", "D"])).contains(&json!(["A", "B"])));
+    assert!(between(&json!([1, 0]), &json!([1, 0])).is_empty());
+}
+
+#[test]
+fn patterns_follow_their_description() {
+    let path = ["", "A B", "C", "A"].map(|step| step.split_whitespace().map(str::to_owned).collect());
+    for pattern in ["A", "X|C", "A + B", "B < C < A", "A < A", "C, B", "C < A + !B", "X|A + B < C"] {
+        assert!(Trigger(&[pattern]).is_on(&path), "{pattern}");
+    }
+    for pattern in ["", "X", "A + C", "C < B", "B < B", "A < A < A", "A, X", "B + !A", "a"] {
+        assert!(!Trigger(&[pattern]).is_on(&path), "{pattern}");
+    }
+    assert!(Trigger(&["X", "C"]).is_on(&path) && !Trigger::<&str>(&[]).is_on(&path));
+}
+
+#[test]
+fn a_pattern_is_impossible_only_if_it_needs_a_missing_event() {
+    for (pattern, is_possible) in [("A < B", false), ("A|B", true), ("A + !B", true), ("A, B", false)] {
+        assert_eq!(Trigger(&[pattern]).is_possible_without(&["B"]), is_possible, "{pattern}");
+    }
 }

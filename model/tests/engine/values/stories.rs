@@ -1,10 +1,12 @@
-use std::fmt::Write;
+//! The steps of a story, and what they do.
 
+use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
+use fencepost_model::testing::story::{Story, StoryResult, Timing, When, vocabularies};
+use fencepost_registry::Registry;
+use fencepost_registry::config::{Question, ResolvedConfig};
 use indexmap::IndexSet;
-
-use super::vocabulary::When;
-use super::*;
+use std::fmt::Write;
 
 fn story(configuration: &str, steps: &str) -> Result<(Story, ResolvedConfig), String> {
     let written = fencepost_fixtures::yaml::from_str(steps).expect("YAML");

@@ -2,20 +2,18 @@
 //!
 //! A violation refutes a claim if the bug's own fix removes it. The bug's `needs` play no part, because they restate the claim.
 
-use std::collections::HashMap;
-
+use super::with_effort;
+use fencepost_bugs::{Bug, Status};
 use fencepost_engine::keys::{is_on, text};
+use fencepost_model::testing::bugs::{checked_on, claims_of, lines};
+use fencepost_model::testing::cause::{Case, Repair, trigger_of};
+use fencepost_model::testing::hunt::{Entry, Hunt, Label, Options, Plan};
+use fencepost_model::testing::records::{bounds, checker};
+use fencepost_model::testing::settings::Effect;
 use fencepost_registry::config::Question;
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
-
-use super::claims::{bounds, checker};
-use crate::bugs::claims::{checked_on, claims_of};
-use crate::bugs::lines;
-use crate::cause::{Case, Repair, trigger_of};
-use crate::hunt::{Entry, Hunt, Label, Options, keys_that_are_off};
-use crate::settings::Effect;
-use fencepost_bugs::{Bug, Status};
+use std::collections::HashMap;
 
 const EFFORT: u64 = 4;
 /// A read from a deposed leader. The fixes of the bugs that skip records also remove it, but the claims are about
@@ -35,7 +33,7 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
         }
     }
     // A hunt leaves these events off, but the bug needs them.
-    for key in keys_that_are_off(config) {
+    for key in Plan::new(config, &[], &|_| true).off.into_keys() {
         let is_free = pins.iter().all(|pin| !pin.starts_with(&format!("{key}=")));
         pins.extend(
             config.bound(&key).filter(|value| is_free && is_on(value)).map(|on| format!("{key}={}", text(&on))),
@@ -46,7 +44,7 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
 }
 
 fn hunt(registry: &Registry, name: &str, seed: u64) -> Vec<Entry> {
-    let options = Options { seed, ..Options::with_effort(EFFORT) };
+    let options = Options { seed, ..with_effort(EFFORT) };
     let hunt = Question::parse(name).and_then(|question| Hunt::new(registry, question, options));
     let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(Label::of(name), &mut |_, _| {});
     assert!(outcome.cut.is_none() && outcome.seconds > 0.0, "the hunt of {name} did not finish");
