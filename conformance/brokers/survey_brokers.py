@@ -7,6 +7,7 @@ of the others.
 
 import argparse
 import json
+import re
 import subprocess
 import sys
 import tempfile
@@ -14,7 +15,10 @@ from pathlib import Path
 from string import Template
 from typing import Any
 
-from with_broker import CLIENTS, HERE, StartError, call, exit_on_signals, running
+from with_broker import CLIENTS, HERE, NISSHI_VERSION, StartError, call, exit_on_signals, running
+
+sys.path.append(str(HERE.parent / "evidence"))
+import observations
 
 RESULTS = HERE.parents[1] / "model/data/results/brokers.json"
 PAGE = HERE.parents[1] / "docs/findings/brokers.md"
@@ -94,7 +98,7 @@ def replay(name: str) -> Result:
     for trace, verdict in verdicts.items():
         counts[next(area for area, prefix in AREAS.items() if trace.startswith(prefix))][verdict] += 1
     traces = {check: verdicts[trace] for check, (trace, _) in CHECKS.items()}
-    return {"exit": report["exit"], "counts": counts, "traces": traces}
+    return {"played_traces": len(verdicts), "exit": report["exit"], "counts": counts, "traces": traces}
 
 
 def confirm(name: str, traces: dict[str, str]) -> dict[str, bool | str]:
@@ -109,6 +113,19 @@ def confirm(name: str, traces: dict[str, str]) -> dict[str, bool | str]:
     if name == CONTROL and any(outcome is not True for outcome in outcomes.values()):
         sys.exit(f"a check in confirm.py does not hold on {CONTROL}: {outcomes}")
     return outcomes
+
+
+def subject(name: str) -> str:
+    """Return the package and the version that with_broker.py installs."""
+    if name == "librdkafka-mock":
+        pins = (CLIENTS / "python/requirements.txt").read_text()
+        return "confluent-kafka " + str(re.findall(r"confluent-kafka==(\S+)", pins)[0])
+    if name == "kfake":
+        pins = (HERE.parent / "drivers/kfake/go.mod").read_text()
+        return "kfake " + str(re.findall(r"pkg/kfake (\S+)", pins)[0])
+    if name == "nisshi":
+        return f"nisshi {NISSHI_VERSION}"
+    return name.replace("kafka-", "Kafka ")
 
 
 def table(rows: list[list[str]]) -> str:
@@ -148,15 +165,27 @@ def check_rows(results: dict[str, Result]) -> list[list[str]]:
     return rows
 
 
+def run_rows(results: dict[str, Result]) -> list[list[str]]:
+    rows = [["Broker", "Its version", "fencepost", "Traces played"]]
+    versions = observations.read("brokers")
+    for name in BROKERS:
+        if name in results:
+            entry = versions[name]
+            rows.append([name, entry["subject"], entry["fencepost"], f"{results[name]['played_traces']:,}"])
+    return rows
+
+
 def render(results: dict[str, Result]) -> str:
     template = Template((HERE / "page.template").read_text(encoding="utf-8"))
-    return template.substitute(areas=table(area_rows(results)), checks=table(check_rows(results)))
+    tables = {"areas": area_rows(results), "checks": check_rows(results), "runs": run_rows(results)}
+    return template.substitute({name: table(rows) for name, rows in tables.items()})
 
 
 def outdated_lines(results: dict[str, Result]) -> list[str]:
-    """Return the lines that the page should have for these results, but lacks."""
+    """Return the rows of results that the page should have, but lacks. The number of traces may differ."""
     published = PAGE.read_text(encoding="utf-8").splitlines()
-    return [line for line in render(results).splitlines() if line not in published]
+    lines = "\n".join([table(area_rows(results)), table(check_rows(results))]).splitlines()
+    return [line for line in lines if line not in published]
 
 
 def main() -> None:
@@ -175,6 +204,8 @@ def main() -> None:
     results = stored | fresh
     if not arguments.check:
         RESULTS.write_text(json.dumps(results, indent=2) + "\n")
+        for name in fresh:
+            observations.record("brokers", name, subject(name))
         PAGE.write_text(render(results), encoding="utf-8")
     elif lines := outdated_lines(results):
         sys.exit("\n".join([f"these lines differ from {PAGE.name}:", *lines]))

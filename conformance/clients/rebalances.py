@@ -17,6 +17,9 @@ from typing import Any
 from rebalance_causes import CAUSES, Cause, Kind
 from survey import CLIENTS, DRIVERS, HERE, executable, pinned
 
+sys.path.append(str(HERE.parent / "evidence"))
+import observations
+
 RESULTS = HERE.parents[1] / "model/data/results/rebalances.json"
 PAGE = HERE.parents[1] / "docs/findings/rebalances.md"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
@@ -121,14 +124,28 @@ def install(programs: list[str]) -> None:
         sys.exit("cannot install the clients")
 
 
+def subject(program: str) -> str:
+    client = program.split()[0]
+    if client == "platformatic":
+        return pinned("@platformatic/kafka", "node/platformatic/package.json")
+    if client in CLIENTS:
+        return pinned(*CLIENTS[client])
+    # A client such as `franz-go-1.22.3` has its version in its name.
+    library, _, version = client.rpartition("-")
+    return f"{CLIENTS[library][0]} {version}"
+
+
 def render(results: dict[str, Outcomes]) -> str:
-    rows = [["Program", "Passed/failed/not reached", "Causes"], ["---", "---:", "---"]]
+    rows = [["Program", "Passed/failed/not reached", "Causes", "Library", "fencepost"], ["---", "---:", *["---"] * 3]]
+    versions = observations.read("rebalances")
     seen = {cause: found for cause in CAUSES if (found := sightings(results, cause))}
     for program in (program for program in PROGRAMS if program in results):
         outcomes = list(results[program].values())
         counts = [outcomes.count(PASSED), len(failures(results[program])), outcomes.count(NOT_REACHED)]
         shown = [cause for cause, found in seen.items() if program in dict(found)]
-        rows.append([f"`{program}`", "/".join(map(str, counts)), ", ".join(label(cause, program) for cause in shown)])
+        causes = ", ".join(label(cause, program) for cause in shown)
+        entry = versions[program]
+        rows.append([f"`{program}`", "/".join(map(str, counts)), causes, entry["subject"], entry["fencepost"]])
     sections = []
     for kind in Kind:
         sections += [f"## {kind.value}", "", "| Cause | What happens | Source |", "| --- " * 3 + "|"]
@@ -140,14 +157,12 @@ def render(results: dict[str, Outcomes]) -> str:
     libraries = {program.split()[0] for program in results} & {*CLIENTS, "platformatic"}
     buggy = {program.split()[0] for cause in bugs for program, _ in seen[cause]}
     missing = ", ".join(f"`{program}`" for program in PROGRAMS if program not in results)
-    pins = [*CLIENTS.values(), ("@platformatic/kafka", "node/platformatic/package.json")]
     return Template((HERE / "rebalances.template").read_text(encoding="utf-8")).substitute(
         headline=f"The runs show {len(bugs)} open bugs in {len(buggy)} of {len(libraries)} libraries. "
         f"A real broker has confirmed {sum(bool(cause.confirmed) for cause in bugs)} of them.",
         missing=missing and f"\nThese programs have no results yet: {missing}.\n",
         table="\n".join(f"| {' | '.join(row)} |" for row in rows),
         causes="\n".join(sections),
-        versions=", ".join(pinned(*pin) for pin in pins),
     )
 
 
@@ -182,6 +197,7 @@ def main() -> None:
                 # An interrupted run keeps what it has measured, and what another run has added meanwhile.
                 results = json.loads(RESULTS.read_text()) | {program: fresh[program]}
                 RESULTS.write_text(json.dumps(results, indent=1, sort_keys=True) + "\n")
+                observations.record("rebalances", program, subject(program), is_partial=bool(arguments.scenarios))
     found = [problem for program, outcomes in fresh.items() for problem in problems(program, outcomes)]
     found += [f"serve could not test {program}" for program in programs if program not in fresh]
     if not arguments.check:

@@ -13,6 +13,9 @@ import sys
 from pathlib import Path
 from string import Template
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "evidence"))
+import observations
+
 HERE = Path(__file__).resolve().parent
 DRIVERS = HERE.parent / "drivers"
 RESULTS = HERE.parents[1] / "model/data/results/clients.json"
@@ -147,6 +150,16 @@ def source(row: str) -> Path:
     return next(HERE.parents[1].glob(f"fixtures/written/consumer/{name}")).relative_to(HERE.parents[1])
 
 
+def version_table() -> str:
+    versions = observations.read("clients")
+    lines = ["| Client | With scripted brokers | On a real cluster |", "| --- | --- | --- |"]
+    for client in CLIENTS:
+        entries = [versions[f"{client} {kind}"] for kind in ("scripted", "real")]
+        cells = [f"{entry['subject']}, with fencepost {entry['fencepost']}" for entry in entries]
+        lines.append(f"| {client} | {' | '.join(cells)} |")
+    return "\n".join(lines)
+
+
 def render(scripted: Outcomes, real: Outcomes) -> str:
     rows = [["Scenario and reset policy", *CLIENTS], ["---"] * (len(CLIENTS) + 1)]
     correct = []
@@ -160,7 +173,7 @@ def render(scripted: Outcomes, real: Outcomes) -> str:
     return Template((HERE / "page.template").read_text(encoding="utf-8")).substitute(
         table="\n".join(f"| {' | '.join(row)} |" for row in rows),
         correct="; ".join(correct),
-        versions=", ".join(pinned(*pin) for pin in CLIENTS.values()),
+        versions=version_table(),
     )
 
 
@@ -177,6 +190,11 @@ def main() -> None:
     results["scripted"].update({client: run_scripted(client) for client in arguments.clients})
     if arguments.real_cluster:
         results["real"].update(run_real(arguments.clients))
+    if not arguments.check:
+        for client in arguments.clients:
+            observations.record("clients", f"{client} scripted", pinned(*CLIENTS[client]))
+            if arguments.real_cluster:
+                observations.record("clients", f"{client} real", pinned(*CLIENTS[client]))
     for path, text in [(RESULTS, json.dumps(results, indent=2) + "\n"), (PAGE, render(**results))]:
         if not arguments.check:
             path.write_text(text, encoding="utf-8")

@@ -15,6 +15,9 @@ import tempfile
 import tomllib
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "evidence"))
+import observations
+
 HERE = Path(__file__).resolve().parent
 REPLAYER = HERE.parent / "drivers/fencepost-conformance"
 
@@ -44,8 +47,12 @@ def main() -> None:
     parser.add_argument("round", type=Path, help="a file such as round-1.toml")
     parser.add_argument("implementations", nargs="*", help="tables of that file (default: all)")
     parser.add_argument("--only", metavar="TEXT", default="", help="only the mistakes whose name has this text")
+    parser.add_argument("--bless", action="store_true", help="record our version if the whole round is as listed")
     arguments = parser.parse_args()
+    if arguments.bless and (arguments.implementations or arguments.only):
+        parser.error("--bless needs the whole round")
     lists = tomllib.loads(arguments.round.read_text(encoding="utf-8"))
+    lists.pop("first_attempt", None)
     harmless, not_judged = lists.pop("harmless", {}), lists.pop("not_judged", {})
     caught, harmful, surprises = 0, 0, []
     for name in arguments.implementations or lists:
@@ -66,6 +73,8 @@ def main() -> None:
     print(f"Caught {caught} of {harmful} mistakes that can harm a client.")
     if surprises:
         sys.exit(f"These results differ from {arguments.round}: {'; '.join(surprises)}")
+    if arguments.bless:
+        observations.record("mistakes", arguments.round.stem, "our implementations")
 
 
 if __name__ == "__main__":

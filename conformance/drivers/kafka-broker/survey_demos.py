@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Run each finding's demo on the newest patch of each Kafka line, and record what it shows.
 
-The results are in model/data/results/demos.json. The script runs only what that file lacks, so it can resume.
-`.ci/run demos` checks the recorded results.
+The results are in model/data/results/demos.json. The script runs only what that file lacks, or has from an earlier
+source of the demo, so it can resume.
 A release that lacks a finding's feature is skipped.
 Exit codes: 0 done, 1 a repeated run differs from the file or a result is not explained, 2 usage.
 """
@@ -22,6 +22,9 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "evidence"))
+import observations
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
@@ -182,6 +185,17 @@ class Demos:
         return {key: value for key, value in result.items() if value not in ([], {})}
 
 
+def is_current(name: str, demo: str, release: str) -> bool:
+    entry = observations.read("demos").get(f"{name} {release}", {})
+    return entry.get("source") == observations.source_hash(demo)
+
+
+def other_scenarios() -> list[Path]:
+    """Return the scenarios that are no demo of a bug, and so have no recorded result."""
+    demos = {observations.demo_file(keys["demo"]) for keys in subjects().values()}
+    return sorted(set(ROOT.glob("conformance/evidence/demos/*.java")) - demos)
+
+
 def save(results: dict[str, Keys]) -> None:
     """Write one line per finding and release."""
     blocks = []
@@ -208,7 +222,11 @@ def main() -> int:
     parser.add_argument("--sample", type=int, metavar="N", help="repeat N recorded runs, and compare their results")
     parser.add_argument("--jobs", type=int, default=3, help="demos that run at once; default: 3")
     parser.add_argument("--keep", type=Path, metavar="DIR", help="keep each run's output and log, and reuse them")
+    parser.add_argument("--others", action="store_true", help="only print the scenarios that the survey leaves out")
     options = parser.parse_args()
+    if options.others:
+        print(*other_scenarios(), sep="\n")
+        return 0
     if unknown := [name for name in options.names if name not in findings]:
         parser.error(f"no finding with a demo is called {', '.join(unknown)}")
     if malformed := [one for one in options.release or [] if not re.fullmatch(r"\d+\.\d+\.\d+", one)]:
@@ -227,7 +245,7 @@ def main() -> int:
     elif options.check and not runs:
         parser.error("these releases lack the features of these findings")
     elif not options.again and not options.check:
-        runs = [(name, release) for name, release in runs if release not in results.get(name, {})]
+        runs = [(name, release) for name, release in runs if not is_current(name, findings[name]["demo"], release)]
 
     differences, lock = [], threading.Lock()
     with tempfile.TemporaryDirectory(prefix="fencepost-survey-") as temporary:
@@ -243,6 +261,8 @@ def main() -> int:
                 results[name][release] = result
                 if not options.sample and not options.check:
                     save(results)
+                    source = observations.source_hash(findings[name]["demo"])
+                    observations.record("demos", f"{name} {release}", f"Kafka {release}", source=source)
                 elif differs(result, recorded):
                     differences.append(f"{name} on {release} differs from {json.dumps(recorded)}")
                     print(demos.run(findings[name]["demo"], release, 1)[0], flush=True)

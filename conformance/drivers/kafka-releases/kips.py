@@ -19,6 +19,9 @@ from pathlib import Path
 
 import yaml
 
+sys.path.append(str(Path(__file__).resolve().parents[2] / "evidence"))
+import observations
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 RESULTS = ROOT / "model/data/results/releases.json"
@@ -212,6 +215,7 @@ def check(case: Case, options: argparse.Namespace) -> int:
     if options.bless and not found:
         recorded[case.bug] = result
         RESULTS.write_text(json.dumps(dict(sorted(recorded.items())), indent=2) + "\n", encoding="utf-8")
+        observations.record("kips", case.bug, f"Kafka {case.before}, {case.after}")
     elif options.check and recorded.get(case.bug) != result:
         found.append(f"{RESULTS.relative_to(ROOT)} has another result; --bless records this one if it passes")
     passed = f"As the model says, {before.name} has the bug, and {after.name} does not."

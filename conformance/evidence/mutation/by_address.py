@@ -20,6 +20,8 @@ from measure import part, survivor_classes
 from mutated_kafka import BUILD, HERE, REPLAYER, WORK, build
 
 sys.path.append(str(HERE.parents[1] / "brokers"))
+sys.path.append(str(HERE.parent))
+import observations
 import with_broker
 
 RESULTS = HERE / "by-address.json"
@@ -133,6 +135,7 @@ def main() -> None:
     if arguments.bless:
         kept = {mutant: result for mutant, result in (recorded | results).items() if mutant in whole}
         RESULTS.write_text(json.dumps(kept, indent=0, sort_keys=True) + "\n")
+        observations.record("mutation", RESULTS.name, "Kafka 4.4.0", is_partial=mutants != whole)
     elif lost := [it for it in mutants if recorded.get(it) and not results[it]]:
         sys.exit(f"no longer caught: {', '.join(lost)}")
 

@@ -14,6 +14,9 @@ from pathlib import Path
 import yaml
 from mutated_kafka import HERE, MutatedKafka, Recording, build, record
 
+sys.path.append(str(HERE.parent))
+import observations
+
 KILLERS = HERE / "killers.json"
 # The number of traces that each mutant meets alone. Those kill most mutants.
 FIRST_TRIES = 3
@@ -198,6 +201,7 @@ def main() -> None:
     print_rates(results, protocols)
     if arguments.bless:
         KILLERS.write_text(json.dumps(json.loads(KILLERS.read_text()) | results, indent=0, sort_keys=True) + "\n")
+        observations.record("mutation", KILLERS.name, "Kafka 4.4.0", is_partial=not recorded.keys() <= results.keys())
     elif lost := [it for it in mutants if recorded.get(it) and not results[it]]:
         sys.exit("\n".join(f"new survivor: {mutant}, which {recorded[mutant]} used to kill" for mutant in lost))
 

@@ -3,6 +3,7 @@
   names             every finding
   name NAME         the finding with this name or short id
   reproduce NAME    its experiments, one per line
+  on_classes        the findings whose first experiment runs on Kafka's classes
   demos             every demo
   demo DEMO         the most harmful finding that this demo shows
   demo_of NAME      the demo of the finding with this name or short id
@@ -41,6 +42,9 @@ def answer(query: str, wanted: str = "") -> list[str]:
         return named or answer("demo", wanted)
     if query == "reproduce":
         return [" ".join(words) for words in known[wanted].get("reproduce", [])]
+    if query == "on_classes":
+        first = {name: keys["reproduce"][0][0] for name, keys in known.items() if keys.get("reproduce")}
+        return [name for name, kind in first.items() if kind in ("trace", "java_test")]
     if query == "demos":
         return list(dict.fromkeys(keys["demo"] for keys in known.values() if "demo" in keys))
     if query == "demo":

@@ -8,8 +8,11 @@ import argparse
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from pathlib import Path
 
+sys.path += [str(Path(__file__).resolve().parents[3] / folder) for folder in (".ci/checks", "conformance/evidence")]
 import designs
+import observations
 from designs import KAFKA, Design, read, report
 
 RESULTS = "model/data/results/hunts.yaml"
@@ -73,6 +76,7 @@ def main() -> int:
             has_failed |= not is_found
         if args.bless:
             designs.record(RESULTS, model, {kind: {"total": totals[kind], "missed": missed[kind]} for kind in missed})
+            observations.record("hunts", model, f"the model {model}")
             continue
         further = [name for kind in missed for name in missed[kind] if name not in read(RESULTS)[model][kind]["missed"]]
         if further:

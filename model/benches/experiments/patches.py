@@ -1,5 +1,6 @@
 """Builds a patched `fencepost-model` with the edits in patches.yaml, and reviews each against the unpatched one.
 
+edits       Each edit still applies to the sources. This builds nothing.
 wired       Hard-wiring a rule or a mutant gives the entries that the hunt of that rule or mutant gives.
 structure   A refactoring gives no difference, and what only one program has is reported.
 tables      A KIP's table shows a patch that reads data which it usually forgets.
@@ -18,7 +19,11 @@ from typing import Any
 
 import yaml
 
-ROOT = Path(__file__).resolve().parents[2]
+sys.path.append(str(Path(__file__).resolve().parents[3] / "conformance/evidence"))
+import observations
+
+ROOT = Path(__file__).resolve().parents[3]
+RESULTS = ROOT / "model/data/results/patches.json"
 EDITS = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
 SWITCH = (
     "{{ static IS: std::sync::LazyLock<bool> = std::sync::LazyLock::new("
@@ -45,7 +50,7 @@ def patched_sources() -> dict[str, bytes]:
 
 
 def build() -> Path:
-    """Only a file that differs is written, so that the next item compiles nothing."""
+    """Only a file that differs is written, so that the next run compiles nothing."""
     folder = ROOT / "target/patches"
     for name, contents in patched_sources().items():
         path = folder / name
@@ -64,6 +69,7 @@ class Reviews:
         self.patched = build()
         self.effort = effort
         self.folder = folder
+        self.fails_its_review: dict[str, bool] = {}
 
     def hunt(self, program: Path, arguments: list[str], patch: str = "") -> tuple[int, str, Report]:
         report = self.folder / "report.json"
@@ -105,6 +111,7 @@ class Reviews:
     def mistakes(self, name: str) -> str | None:
         traces = self.folder / name
         code, text, report = self.review(EDITS["mistakes"][name]["design"], name, "--export", str(traces))
+        self.fails_its_review[name] = code == 1
         exported = list(traces.glob("*.yaml"))
         missing = text.count("Not exported")
         print(f"      {len(report['differences'])} differences, {len(exported)} traces, {missing} without one")
@@ -123,15 +130,27 @@ def effects(report: Report, change: str) -> set[tuple[str, str]]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--bin-dir", type=Path, required=True, help="the folder of the unpatched programs")
+    parser.add_argument("--bin-dir", type=Path, default=ROOT / "target/release", help="the unpatched programs")
     parser.add_argument("--effort", type=int, default=3)
-    parser.add_argument("part", choices=["wired", "structure", "tables", "mistakes"])
+    parser.add_argument("--bless", action="store_true", help="record which mistakes fail their review")
+    parser.add_argument("part", choices=["edits", "wired", "structure", "tables", "mistakes"])
     parser.add_argument("names", nargs="*", help="only these edits")
     arguments = parser.parse_args()
+    if arguments.bless and (arguments.part != "mistakes" or arguments.names):
+        parser.error("--bless needs all mistakes")
+    if arguments.part == "edits":
+        patched_sources()
+        print("every edit applies")
+        return 0
     names = arguments.names or [*EDITS[arguments.part], *(["refactoring"] if arguments.part == "structure" else [])]
     with tempfile.TemporaryDirectory() as folder:
-        check = getattr(Reviews(arguments.bin_dir.resolve(), arguments.effort, Path(folder)), arguments.part)
+        reviews = Reviews(arguments.bin_dir.resolve(), arguments.effort, Path(folder))
+        check = getattr(reviews, arguments.part)
         failures = [f"{name}: {why}" for name in names if (why := check(name))]
+    if arguments.bless:
+        result = {"effort": arguments.effort, "fails_its_review": reviews.fails_its_review}
+        RESULTS.write_text(json.dumps(result, indent=2) + "\n", encoding="utf-8")
+        observations.record("patches", "mistakes", "our models")
     print(*failures, f"{len(names) - len(failures)} of {len(names)} as expected", sep="\n")
     return 1 if failures else 0
 
