@@ -5,7 +5,7 @@ set -euo pipefail
 work=$(mktemp -d)
 name=fencepost-install-$$
 remove_sources() { rm -rf "${work:?}/$name" "$work/packages" "${CARGO_HOME:-$HOME/.cargo}"/git/{db,checkouts}/"$name"-*; }
-trap '[ -z "${server:-}" ] || kill "$server"; remove_sources; rm -rf "$work"' EXIT
+trap 'remove_sources; rm -rf "$work"' EXIT
 
 git clone --quiet . "$work/$name"
 root=$work/installed
@@ -30,23 +30,4 @@ else
 fi
 remove_sources
 
-mkdir "$work/empty"
-cd "$work/empty"
-export PATH=$root/bin:$PATH
-late_commit=fencing/kafka-4.3/two-members-two-targets
-# Any check fails if the matrix of any protocol is missing.
-fencepost-model check "$late_commit" consumer/kip-320/lost-suffix
-fencepost-model show "$late_commit" --violates S3 --format yaml >late-commit.yaml
-fencepost-conformance replay late-commit.yaml
-fencepost-conformance replay
-fencepost-model simulate consumer/kip-320/lost-suffix --seed 7 | fencepost-conformance replay -
-
-mkfifo "$work/explorer"
-fencepost-model explore --trace late-commit.yaml --address 127.0.0.1:0 >"$work/explorer" &
-server=$!
-url=$(grep -m 1 '^http://' "$work/explorer")
-# The successors of the last state but one include the violation.
-path=${url#*#/steps/}
-curl --silent --show-error --fail --noproxy '*' --retry 5 --retry-connrefused --output states.json "${url%%#*}.states/${path%/*}"
-grep -q 'VIOLATES no-zombie-commit' states.json
-echo "the installed programs work without their sources"
+bash .ci/checks/without-sources.sh "$root/bin"

@@ -1,47 +1,24 @@
-"""Asks the checker random questions, and checks its answers.
+"""Draws random questions for the laws, and asks them.
 
 A question is a registered configuration with another variant or a mutant, changed rules, and a few or many changed
-bounds. The keys come from `check --print-schema`, so a new key is covered without a change here. The first questions
-are each finding's configuration with its fix alone. The gate fails on a panic, a hang, an invalid trace, a trace that
-fails or is inconclusive on the reference, engines that differ, or a violation of a fixed variant that is neither a
-finding nor explained in fixtures/bugs/limits.
-
-With --target, it instead replays random paths of a release's models on that driver, and on the reference. Half of the
-keys, or all of them, get a uniform value of their range. Every path must be exported, and must pass on both.
+bounds. The keys come from `check --print-schema`, so a new key is covered without a change here.
 """
 
-import argparse
 import json
 import math
-import os
 import random
 import re
-import secrets
 import subprocess
-import sys
 import tempfile
-from collections import Counter
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import Any
 
-from models import model_names
-
-COMPARED_STATES = 20_000
-# The questions on which the engines agreed.
-COMPARED: list[str] = []
 HANG_SECONDS = 120
-# Every fifth question about a protocol has a mutant.
-MUTANT_PERIOD = 5
 # About one in this many of the budgets that accept `any` gets it.
 UNLIMITED_PERIOD = 8
-# Failures come in groups, so many mixes of bounds with few paths each find the most.
-PATHS_PER_MIX = 2
-# One start of the driver replays the paths of this many mixes.
-MIXES_PER_REPLAY = 100
-REPLAY_SECONDS = 1800
 # A refusal takes back one in this many of the keys that may have caused it.
 TAKEN_BACK_PERIOD = 5
 # The most values that a uniform draw puts into a list.
@@ -118,6 +95,7 @@ class Protocol:
     rules: dict[str, Json]
 
     @staticmethod
+    @cache
     def read(model: str, name: str) -> Protocol:
         listing = run(model, "check", "--list", name, codes=(0,)).stdout.splitlines()
         configurations = [line.split()[1].split("/") for line in listing if "/tla-parity/" not in line]
@@ -191,189 +169,3 @@ def check(model: str, *arguments: str) -> list[Json]:
     if not verdicts or verdicts[0]["found"] not in ("holds", {"cut": "states"}):
         raise WrongAnswerError("CRASH", f"check {' '.join(arguments)}")
     return verdicts
-
-
-def compare_engines(model: str, question: str) -> bool:
-    """Returns False if the question is too large, or the symbolic search does not apply."""
-    question += ":walks=0,0,0"
-    explicit = check(model, question, "--engine=fencepost", f"--state-limit={COMPARED_STATES}")
-    if explicit[0]["found"] != "holds":
-        return False
-
-    def results(verdicts: list[Json], skipped: str) -> object:
-        exercised = [name for name in verdicts[0]["exercised"] if name != skipped]
-        return exercised, [(one["property"], one["path"]) for one in verdicts[1:] if one["property"] != skipped]
-
-    # Only the lean search runs with a budget of `any`, so `audit` compares it with the full search's first levels.
-    if question.startswith("controller/") and "=any" in question:
-        if run(model, "audit", question, f"--states={COMPARED_STATES // 4}", codes=(0, 1)).returncode:
-            raise WrongAnswerError("ENGINES DIFFER", f"audit {question}")
-        return True
-    # Replication's lean search does not check P6c.
-    lean = {"replication": {"lean": "P6c"}, "controller": {"lean": ""}}.get(question.split("/", 1)[0], {})
-    engines = {"symbolic": "", **lean}
-    for engine, skipped in engines.items():
-        other = check(model, question, f"--engine={engine}")
-        # After a violation by a step that reads two actors, the symbolic search counts fewer states.
-        counted = engine == "lean" or len(explicit) > 1 or other[0]["unique"] == explicit[0]["unique"]
-        if not counted or results(other, skipped) != results(explicit, skipped):
-            raise WrongAnswerError("ENGINES DIFFER", f"check {question} --engine {engine}")
-    return bool(other[0]["engine"] != "fencepost")
-
-
-def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple[str, str]:
-    """Returns the kind of a right answer with a remark, or raises `WrongAnswerError`."""
-    walks = f"{question}:walks={args.walks},{args.seed},80"
-    summary, *violations = check(args.model, walks)
-    if summary["differences"]:
-        raise WrongAnswerError("BROKEN MODEL", "\n".join(summary["differences"]))
-
-    exports = [["simulate", question, f"--seed={args.seed}", f"--count={args.traces}", "--depth=60"]]
-    exports += [["show", walks, f"--violates={violation['name']}", "--format=yaml"] for violation in violations[:2]]
-    result = ("agrees", "")
-    for export in exports:
-        traces = run(args.model, *export, codes=(0, 2))
-        if traces.returncode:
-            result = ("no trace", traces.stderr.strip())
-        if traces.stdout:
-            replayed = run(args.conformance, "replay", "-", text=traces.stdout)
-            evidence = f"{' '.join(export)} | replay -\n{replayed.stdout[:1500]}{replayed.stderr[:600]}"
-            if replayed.returncode == 2 and "Nothing was compared" in replayed.stdout and not replayed.stderr:
-                raise WrongAnswerError("INCONCLUSIVE", evidence)
-            if replayed.returncode:
-                raise WrongAnswerError("DISAGREES" if replayed.returncode == 1 else "INVALID TRACE", evidence)
-
-    _, variant, rest = summary["configuration"].split("/", 2)
-    if variant == protocol.fixed and ":rule." not in rest:
-        # A starter also reports a loss that the settings permit. Such a path can hide one that needs a cause.
-        if any("permitted" in found for found in violations):
-            walks += ":unconditional=false"
-            _, *violations = check(args.model, walks)
-        unexplained = [found["name"] for found in violations if not {"finding", "known_limit"} & found.keys()]
-        if unexplained:
-            raise WrongAnswerError("NO CAUSE", "\n".join(f"show {walks} --violates {name}" for name in unexplained))
-    if compare_engines(args.model, question):
-        COMPARED.append(question)
-    return result
-
-
-def fixes(protocols: list[Protocol]) -> list[tuple[Protocol, str]]:
-    """Each finding's configuration, with the one rule that fixes it."""
-    findings = [json.loads(file.read_text()) for file in sorted(FINDINGS.glob("*.json"))]
-    return [
-        (protocol, f"{finding['configuration']}:rule.{'='.join(finding['rule'])}")
-        for protocol in protocols
-        for finding in findings
-        if finding.get("rule") and finding.get("configuration", "").startswith(f"{protocol.name}/")
-    ]
-
-
-def ask(number: int, protocols: list[Protocol], args: argparse.Namespace) -> str:
-    """A negative number selects a finding's fix."""
-    # A question depends only on the seed and its number, so that threads cannot change it.
-    rng = random.Random(f"{args.seed}/{number}")
-    protocol, question = protocols[number % len(protocols)], "while drawing a question"
-    try:
-        if number < 0:
-            protocol, question = fixes(protocols)[number]
-        else:
-            mutant = args.mutants or number // len(protocols) % MUTANT_PERIOD == 0
-            question = protocol.draw(args.model, rng, mutant=mutant)
-        kind, detail = answer(question, protocol, args)
-    except WrongAnswerError as error:
-        kind, detail = error.args
-    if kind.isupper() or (args.verbose and detail):
-        report(kind, question, detail)
-    return kind
-
-
-def report(kind: str, subject: str, detail: str) -> str:
-    print(f"{kind}: {subject}\n    " + detail.strip().replace("\n", "\n    ") + "\n", end="", flush=True)
-    return kind
-
-
-def failures(traces: str, args: argparse.Namespace, target: str) -> dict[str, tuple[str, str] | None]:
-    """Replays traces, and returns for each id the kind of failure and the evidence, or None after a pass."""
-    options = [f"--target={target}", "--step-timeout=60", "--format=json"]
-    replayed = run(args.conformance, "replay", *options, "-", text=traces, seconds=REPLAY_SECONDS)
-    results = json.loads(replayed.stdout or "{}").get("traces")
-    if not results:
-        raise WrongAnswerError("NO REPLAY", f"{replayed.stdout[:1500]}{replayed.stderr[-600:]}")
-    place = "THE REFERENCE" if target == "reference" else "THE TARGET"
-
-    def failure(verdict: str, why: Json) -> tuple[str, str] | None:
-        evidence = f"step {why['at'][0]}, {why['doing']}: {why['message']}" if verdict == "failed" else json.dumps(why)
-        return None if verdict == "passed" else (f"{verdict.upper()} ON {place}", evidence)
-
-    return {one["id"]: failure(one["verdict"], one.get("why", {})) for one in results}
-
-
-def walk(mixes: range, protocols: list[Protocol], args: argparse.Namespace) -> Counter[tuple[str, str]]:
-    """Replays the random paths of these mixes, and counts the results by model and kind."""
-    totals: Counter[tuple[str, str]] = Counter()
-    traces: list[str] = []
-    sources: dict[str, tuple[str, list[str]]] = {}
-    for number in mixes:
-        rng, protocol = random.Random(f"{args.seed}/mix/{number}"), protocols[number % len(protocols)]
-        # Each mix has its own seed, so that the ids of the traces differ even if the bounds are the same.
-        options = [f"--seed={args.seed + number}", f"--count={PATHS_PER_MIX}", f"--depth={args.depth}"]
-        try:
-            export = ["simulate", protocol.mix(args.model, args.release, rng), *options]
-            traces.append(run(args.model, *export, codes=(0,)).stdout)
-        except WrongAnswerError as error:
-            totals[protocol.name, report("NO TRACE", f"mix {number}", "\n".join(error.args))] += PATHS_PER_MIX
-            continue
-        sources |= dict.fromkeys(re.findall(r"^id: (\S+)", traces[-1], re.MULTILINE), (protocol.name, export))
-    replays = [failures("---\n".join(traces), args, target) for target in (args.target, "reference") if traces]
-    for trace, (name, export) in sources.items():
-        found = [replay.get(trace, ("NOT RUN", "")) for replay in replays]
-        kinds = [report(one[0], f"{trace}\n    {' '.join(export)}", one[1]) for one in found if one]
-        totals[name, kinds[0] if kinds else "passed"] += 1
-    return totals
-
-
-def walk_all(protocols: list[Protocol], args: argparse.Namespace) -> int:
-    print(f"seed {args.seed}, {args.paths} paths of Kafka {args.release}", flush=True)
-    mixes = range(math.ceil(args.paths / PATHS_PER_MIX))
-    parts = [mixes[first : first + MIXES_PER_REPLAY] for first in mixes[::MIXES_PER_REPLAY]]
-    with ThreadPoolExecutor(args.jobs) as pool:
-        totals = sum(pool.map(lambda part: walk(part, protocols, args), parts), Counter())
-    for (name, kind), count in sorted(totals.items()):
-        print(f"{name}: {count} {kind}")
-    passed = sum(count for (_, kind), count in totals.items() if kind == "passed")
-    return 0 if mixes and passed == len(mixes) * PATHS_PER_MIX else 1
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("protocols", nargs="*", help="default: all")
-    parser.add_argument("--model", default="target/release/fencepost-model")
-    parser.add_argument("--conformance", default="target/release/fencepost-conformance")
-    parser.add_argument("--seed", type=int, default=secrets.randbits(32), help="default: a fresh one")
-    parser.add_argument("--count", type=int, default=200, help="questions")
-    parser.add_argument("--walks", type=int, default=200, help="random walks per question, to find violations")
-    parser.add_argument("--traces", type=int, default=8, help="random traces per question, to replay")
-    parser.add_argument("--mutants", action="store_true", help="ask only about mutants")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count())
-    parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
-    paths = parser.add_argument_group("random paths on a driver")
-    paths.add_argument("--target", metavar="COMMAND", help="the driver of the release")
-    paths.add_argument("--release", help="default: the newest Kafka")
-    paths.add_argument("--paths", type=int, default=5000, help="shared evenly among the models")
-    paths.add_argument("--depth", type=int, default=50, help="steps of the model per path")
-    args = parser.parse_args()
-    protocols = [Protocol.read(args.model, name) for name in args.protocols or model_names(args.model)]
-    if args.target:
-        args.release = args.release or run(str(ROOT / "conformance/drivers/newest-kafka"), codes=(0,)).stdout.strip()
-        return walk_all(protocols, args)
-    print(f"seed {args.seed}, {args.count} questions", flush=True)
-    numbers = range(-len(fixes(protocols)), args.count)
-    with ThreadPoolExecutor(args.jobs) as pool:
-        totals = Counter(pool.map(lambda number: ask(number, protocols, args), numbers))
-    print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))
-    print(f"the engines agree on {len(COMPARED)} questions of at most {COMPARED_STATES} states")
-    return 1 if any(kind.isupper() for kind in totals) or not totals["agrees"] else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -2,8 +2,7 @@
 
 For a modelled bug, the name must show the violation, the fix must remove it and visibly change the blamed step, and the
 exported trace must pass on the reference with the bug and fail with the fix. `model/data/untraced.txt` lists the
-exceptions. `export NAME` must keep the law in `exported.py`. The script also checks the files in `conformance/bugs`,
-from which `replay NAME` takes a bug's traces.
+exceptions. The script also computes the files in `conformance/bugs`, from which `replay NAME` takes a bug's traces.
 """
 
 import argparse
@@ -17,15 +16,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-import exported
 import yaml
 from designs import is_withdrawn
 
 INDEX = Path("conformance/bugs/index.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/data/untraced.txt")
-# A name can select hundreds of traces, so without --search only these bugs are exported and replayed by name.
-SAMPLE = slice(1, None, 6)
 # That rule checks each deletion by size again, so with it a bug that only miscounts the size changes no response.
 FIXED = {"tiering": "fixed:rule.counts_offsets_once=false"}
 
@@ -66,6 +62,10 @@ def known_bugs() -> Iterator[Bug]:
         )
 
 
+def untraced() -> set[str]:
+    return {line.split()[0] for line in UNTRACED.read_text().splitlines() if not line.startswith("#")}
+
+
 def header_of(trace: str) -> dict[str, str]:
     """The plain values in the header of a trace that the checker wrote, including those of its origin."""
     header = yaml.safe_load(trace.partition("\nconfigure:")[0])
@@ -76,15 +76,15 @@ def header_of(trace: str) -> dict[str, str]:
 class Route:
     """Runs both programs, and collects the contents of `conformance/bugs`."""
 
-    def __init__(self, bin_dir: Path, pages: Path) -> None:
-        self.bin_dir, self.pages = bin_dir, pages
+    def __init__(self, pages: Path) -> None:
+        self.pages = pages
         self.generated = [header_of(path.read_text()) for path in sorted(Path("fixtures").glob("generated/**/*.yaml"))]
-        self.untraced = {line.split()[0] for line in UNTRACED.read_text().splitlines() if not line.startswith("#")}
+        self.untraced = untraced()
         self.index: dict[str, dict[str, Any]] = {}
         self.exported: list[str] = []
 
     def run(self, program: str, *arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
-        command = [str(self.bin_dir / f"fencepost-{program}"), *arguments]
+        command = [f"fencepost-{program}", *arguments]
         return subprocess.run(command, input=given, capture_output=True, text=True, check=False)
 
     def problems(self, bug: Bug) -> Iterator[str]:
@@ -169,55 +169,17 @@ class Route:
                 lines.append(f'  "{bug.name}": {json.dumps(own)}')
         return {INDEX: "{\n" + ",\n".join(lines) + "\n}\n", EXPORTED: "---\n".join(self.exported)}
 
-    def problems_of_releases(self, bug: Bug) -> Iterator[str]:
-        """`replay NAME` must fail on a release with the bug, and pass with its fix, whatever other bugs remain."""
-        if len(set(bug.releases)) < 2 or not any(map(self.index[bug.name].get, ["traces", "exported"])):
-            return
-        names = bug.tickets or [bug.name]
-        # The reference does not cover the oldest releases in every protocol, and then exits with 2.
-        first = (2,) if bug.is_withdrawn else (1, 2)
-        for variant, codes in zip([*bug.releases, "latest", bug.fixed], [first, (0,), (0,), (0,)], strict=True):
-            if (code := self.run("conformance", "replay", *names, "--variant", variant).returncode) not in codes:
-                yield f"{bug.name}: its traces give the exit code {code} on {variant}"
-
-    def problems_of_export(self, bug: Bug) -> Iterator[str]:
-        """A bug needs a regression test if it has a page, and a fix that a trace can show."""
-        has_fix = (bool(bug.rule) or not bug.is_finding) and bug.name not in self.untraced
-        needs_test = has_fix and (self.pages / f"{bug.name.lower()}.html").exists()
-        return (f"{bug.name}: {one}" for one in exported.problems(self.bin_dir, bug.name, needs_test=needs_test))
-
-    def problems_of_commands(self, names: list[str], *, searches: bool) -> Iterator[str]:
-        traced = [name for name in names if self.index[name]["traces"] or "exported" in self.index[name]]
-        traced = [name for name in (traced if searches else traced[SAMPLE]) if name not in self.untraced]
-        commands = [["conformance", "replay", *traced]] if traced else []
-        modelled = [name for name in names if (self.pages / f"{name.lower()}.html").exists()]
-        commands += (
-            [["model", "check", name] for name in modelled] if searches else [["model", "check", "--list", *modelled]]
-        )
-        for command in commands:
-            if (result := self.run(*command)).returncode != 0:
-                yield f"{' '.join(command[1:3])}: exit code {result.returncode}\n{result.stdout}{result.stderr}"
-
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin-dir", type=Path, default="target/release")
     parser.add_argument("--bless", action="store_true", help="rewrite conformance/bugs; then build again")
-    parser.add_argument("--search", action="store_true", help="also check, export and replay each bug by name")
     args = parser.parse_args()
     bugs = list(known_bugs())
     with tempfile.TemporaryDirectory() as pages:
-        route = Route(args.bin_dir, Path(pages))
+        route = Route(Path(pages))
         modelled = [bug.name for bug in bugs if bug.properties]
         route.run("model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", "PR-*", *modelled).check_returncode()
         problems = [f"{bug.name}: {problem}" for bug in bugs for problem in route.problems(bug)]
-        if not args.bless:
-            problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)
-            replayed = bugs if args.search else bugs[SAMPLE]
-            problems += [problem for bug in replayed for problem in route.problems_of_releases(bug)]
-            limits = [Bug(name) for name, _, _ in exported.limits()]
-            replayed = replayed + (limits if args.search else limits[SAMPLE])
-            problems += [problem for bug in replayed for problem in route.problems_of_export(bug)]
     for path, text in route.files(bugs).items():
         if path.read_text() == text:
             continue

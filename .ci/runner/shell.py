@@ -1,4 +1,4 @@
-"""Runs the script of a gate or an item, after preparing what it needs."""
+"""Runs the script of a check, after preparing what it needs."""
 
 import contextlib
 import os
@@ -11,18 +11,20 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from items import Check
+from tiers import Check
 
 # The exit code of `lacks` in tools.sh.
 LACKS_A_TOOL = 77
-# This ends an item that hangs. It is far above the intended ten minutes, because the machine may be busy.
-LIMIT_SECONDS = 3600
+# This ends a check that hangs. It is far above every budget, because the machine may be slow or busy.
+HANG_SECONDS = 3600
 LOGS = Path("target/ci")
 
 
 class Outcome(NamedTuple):
     result: str
     seconds: int
+    # Of the script and of every process that it has waited for.
+    cpu_seconds: float
     log: Path
 
     def output(self) -> str:
@@ -44,22 +46,24 @@ class Shell:
     """Several threads may use it. Each script gets its own process group, so that `stop` ends all that it started."""
 
     def __init__(self, folder: str) -> None:
-        self.environment = os.environ | {"RUN_FOLDER": folder}
+        # Only a check's own variables choose the cases of a law.
+        self.environment = {name: value for name, value in os.environ.items() if not name.startswith("LAW_")}
+        self.environment["RUN_FOLDER"] = folder
         self.running: set[int] = set()
         self.is_stopped = False
         self.lock = threading.Lock()
         self.prepared: dict[str, Outcome] = {}
         self.preparing = threading.Lock()
 
-    def run(self, check: Check, seed: str = "", nice: int = 0) -> Outcome:
+    def run(self, check: Check, nice: int) -> Outcome:
         """The measured time leaves out the preparation, which all checks of a run share."""
         for need in check.needs:
             with self.preparing:
                 if need not in self.prepared:
                     self.prepared[need] = self.script(f"needs/{need}", f"need_{need}", {})
             if self.prepared[need].result != "passed":
-                return self.prepared[need]._replace(seconds=0)
-        variables = {"SEED": seed}
+                return self.prepared[need]._replace(seconds=0, cpu_seconds=0)
+        variables = dict(check.variables)
         if "programs" in check.needs:
             folder = Path(os.environ.get("FENCEPOST_BIN") or "target/release").resolve()
             variables |= {"bin": str(folder), "PATH": f"{folder}:{os.environ['PATH']}"}
@@ -69,11 +73,6 @@ class Shell:
         is_idle = set(re.findall(r"^test result: \w+\. (\d+) passed", outcome.output(), re.MULTILINE)) == {"0"}
         # Only a preparation may skip a check.
         return outcome._replace(result="failed") if is_idle or outcome.result == "skipped" else outcome
-
-    def forget_preparations(self) -> None:
-        """The next check then builds the programs again."""
-        with self.preparing:
-            self.prepared.clear()
 
     def script(self, name: str, text: str, variables: dict[str, str], nice: int = 0) -> Outcome:
         log, start = LOGS / f"{name}.log", time.monotonic()
@@ -90,14 +89,18 @@ class Shell:
                 preexec_fn=os.setpgrp,
             )
             self.running.add(process.pid)
-        with contextlib.suppress(subprocess.TimeoutExpired), ended_with_runner(process.pid):
-            process.wait(LIMIT_SECONDS)
+        alarm = threading.Timer(HANG_SECONDS, self.end, [process.pid])
+        alarm.start()
+        with ended_with_runner(process.pid):
+            _, status, usage = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+        alarm.cancel()
         with self.lock:
             self.end(process.pid)
         if self.is_stopped:
             raise InterruptedError
         result = {0: "passed", LACKS_A_TOOL: "skipped"}.get(process.returncode, "failed")
-        return Outcome(result, round(time.monotonic() - start), log)
+        return Outcome(result, round(time.monotonic() - start), usage.ru_utime + usage.ru_stime, log)
 
     def end(self, group: int) -> None:
         self.running.discard(group)

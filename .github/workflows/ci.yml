@@ -8,9 +8,6 @@ permissions:
 jobs:
   ci:
     uses: ./.github/workflows/gates.yml
-    with:
-      # Includes the installation of tools when the cache is empty.
-      timeout-minutes: 120
   # The README's two commands. Nobody has run this job yet, so its failure does not fail the workflow.
   macos:
     runs-on: macos-latest

@@ -3,23 +3,19 @@ name: gates
 on:
   workflow_call:
     inputs:
-      gates:
-        type: string
-        default: ""
-      jobs:
-        type: number
-        default: 1
+      release:
+        type: boolean
+        default: false
       fresh-seed:
         type: boolean
         default: false
-      timeout-minutes:
-        type: number
-        required: true
 permissions:
   contents: read
 jobs:
   gates:
     runs-on: ubuntu-24.04
+    # Twice the release pass, which includes the builds and the tools. GitHub ends a job after 360 minutes.
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
         with:
@@ -39,11 +35,8 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
-      - run: echo "CACHE=$CACHE" >>"$GITHUB_ENV"
-        env:
-          CACHE: ${{ github.workflow }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.*', '**/pom.xml', '**/go.sum') }}
-      - uses: actions/cache/restore@v6
-        id: cache
+      # All workflows share this key, so a tag starts with the builds of `main`. Only a job that passes saves them.
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cargo/registry
@@ -51,43 +44,24 @@ jobs:
             ~/.cache/go-build
             ~/.m2/repository
             ~/go/pkg/mod
-            target
-          key: ${{ env.CACHE }}-complete
-          restore-keys: ${{ env.CACHE }}-
+            target/release
+          key: builds-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', '.ci/tools.*', '**/pom.xml', '**/go.sum') }}
       - run: rustup toolchain install
-      # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
+      # Ubuntu's default blocks user namespaces, which Chromium's sandbox and the check `archive` use.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       # A second attempt has the same id, so it repeats the seed.
-      - run: echo "SEED=$((GITHUB_RUN_ID % 2 ** 30))" >>"$GITHUB_ENV"
+      - run: echo "OPTIONS=--seed=$((GITHUB_RUN_ID % 2 ** 30))" >>"$GITHUB_ENV"
         if: inputs.fresh-seed
-      - run: bash .ci/run --jobs ${{ inputs.jobs }} ${{ inputs.gates }}
-        id: checks
-        # The limit is on this step, so that the cache and the results are still saved after it.
-        timeout-minutes: ${{ inputs.timeout-minutes }}
+      - run: bash .ci/run ${{ inputs.release && 'release' || '' }} ${{ env.OPTIONS }}
         env:
           # Incremental state would only enlarge the cache.
           CARGO_INCREMENTAL: "0"
-      # A cache cannot be replaced. A failed run has built only a part, so it saves that under a key of its own.
-      - uses: actions/cache/save@v6
-        if: ${{ !cancelled() && steps.checks.outcome != 'skipped' && steps.cache.outputs.cache-hit != 'true' }}
-        with:
-          path: |
-            ~/.cargo/registry
-            ~/.cache/fencepost-ci
-            ~/.cache/go-build
-            ~/.m2/repository
-            ~/go/pkg/mod
-            target
-          key: ${{ env.CACHE }}-${{ steps.checks.outcome == 'success' && 'complete' || github.run_id }}
       - uses: actions/upload-artifact@v7
-        if: always() && inputs.gates != ''
+        if: always()
         with:
-          name: results ${{ inputs.gates }}
-          path: |
-            target/ci
-            target/tables
+          name: logs
+          path: target/ci
       - uses: actions/upload-artifact@v7
-        if: inputs.gates == ''
         with:
           name: gallery
           path: target/gallery

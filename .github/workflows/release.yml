@@ -1,4 +1,4 @@
-# Runs the gates and the release pass on a tag. If both pass, it attaches an archive of both programs to the release.
+# Runs the release pass on a tag. If that passes, it attaches an archive of both programs to the release.
 name: release
 on:
   push:
@@ -6,23 +6,16 @@ on:
 permissions:
   contents: read
 jobs:
-  gates:
-    uses: ./.github/workflows/gates.yml
-    with:
-      timeout-minutes: 120
   pass:
     uses: ./.github/workflows/gates.yml
     with:
-      gates: --tag
-      jobs: 2
-      # Includes the builds and the installation of tools.
-      timeout-minutes: 240
+      release: true
   archive:
-    needs: [gates, pass]
+    needs: pass
     permissions:
       contents: write
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
         with:
@@ -31,9 +24,11 @@ jobs:
       - run: >-
           docker run --rm --user "$(id -u):$(id -g)" --volume "$PWD:/src" --workdir /src
           --env HOME=/tmp --env OLDEST_GLIBC=2.34 rust:1-bookworm
-          bash -c 'rustup toolchain install && bash .ci/checks/archive.sh && .ci/archive target/archive'
+          bash -c 'rustup toolchain install && .ci/archive target/packed'
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: bash .ci/checks/archive.sh target/packed/*.tar.gz
       - run: |
           gh release view "$GITHUB_REF_NAME" >/dev/null || gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md."
-          gh release upload "$GITHUB_REF_NAME" target/archive/* --clobber
+          gh release upload "$GITHUB_REF_NAME" target/packed/* --clobber
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,4 +1,4 @@
-# Runs every item of the long suites (.ci/suites.yaml).
+# Runs the release pass on `main`.
 name: weekly
 on:
   schedule:
@@ -7,16 +7,9 @@ on:
 permissions:
   contents: read
 jobs:
-  suite:
-    strategy:
-      fail-fast: false
-      matrix:
-        suite: [release, models, sweeps, demos, patches, targets, seeds, figures]
+  pass:
     uses: ./.github/workflows/gates.yml
     with:
-      gates: ${{ matrix.suite }}
-      # With one item at a time, `demos` would exceed the six hours that GitHub gives a job.
-      jobs: 2
+      release: true
       # The version's seed would repeat the same cases every week.
       fresh-seed: true
-      timeout-minutes: 330

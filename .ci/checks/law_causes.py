@@ -1,36 +1,32 @@
-"""Checks that a violation has one cause, and that the files which we write for a user keep their meaning.
+"""The law `causes`: a violation has one cause, and the files which we write for a user keep their meaning.
 
 causes   Every command and format names the same cause for the same path.
 printed  A file and its printed form give the same `check` and the same `hunt`.
 saved    A file from `hunt --save` fails with its bug, and passes with the fix that its first line names. A file for
          which that does not hold says so.
-mutants  A violation that a mutant adds fails the hunt. A finding or a known limit explains it only if the design
-         has that bug without the mutant too. This law runs only if it is named.
-
-A design is a model and a variant, such as consumer/2.2. A model alone stands for its latest release.
 """
 
-import argparse
-import functools
 import html
 import json
-import os
 import random
 import re
 import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import yaml
+from law import Case, Judged, play
+from models import CHECKER, model_names
 from questions import Protocol, value
 
 Json = dict[str, Any]
 KNOWN = ("finding", "kafka_bug", "known_limit", "permitted")
-USUAL = ["causes", "printed", "saved"]
+OLD_DESIGNS = ["replication/1.1", "consumer/2.2"]
+# The most questions that a case draws to get a violation.
+DRAWS = 20
 WALKS = ":walks=300,1,60"
 BUGS = yaml.safe_load(Path("fixtures/bugs/history.yaml").read_text())["bugs"]
 # Values for the keys that have Kafka's names. The checker refuses those that a key does not have.
@@ -50,21 +46,18 @@ def without(data: Any, keys: set[str]) -> Any:
 
 @dataclass
 class Laws:
-    """Each law yields one entry per case, which is empty if the case holds."""
+    """Each rule yields one entry per comparison, which is empty if the rule holds."""
 
-    model: str
     design: str
     dice: random.Random
-    count: int
+    hunt_seed: int
     folder: Path
-    variables: dict[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.protocol = Protocol.read(self.model, self.design.split("/")[0])
+        self.protocol = Protocol.read(CHECKER, self.design.split("/")[0])
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        command, variables = [self.model, *arguments], os.environ | self.variables
-        done = subprocess.run(command, cwd=self.folder, env=variables, capture_output=True, text=True, check=False)
+        done = subprocess.run([CHECKER, *arguments], cwd=self.folder, capture_output=True, text=True, check=False)
         if "panicked" in done.stderr:
             raise RuntimeError(f"{' '.join(arguments)}\n{done.stderr}")
         return done
@@ -82,7 +75,7 @@ class Laws:
     def question(self) -> str:
         """Half of the questions are about the design itself, and the others about any variant or mutant."""
         while True:
-            drawn = self.protocol.draw(self.model, self.dice, mutant=self.dice.random() < 0.2)
+            drawn = self.protocol.draw(CHECKER, self.dice, mutant=self.dice.random() < 0.2)
             if self.dice.random() < 0.5:
                 switch = self.switch() if self.dice.random() < 0.4 else ""
                 drawn = f"{self.design}/{drawn.split('/', 2)[2]}" + (f":rule.{switch}" if switch else "")
@@ -90,8 +83,7 @@ class Laws:
                 return drawn
 
     def causes(self) -> Iterator[str]:
-        compared = 0
-        for _ in range(20 * self.count):
+        for _ in range(DRAWS):
             name = self.question() + WALKS
             reports = ["--junit=report.xml", "--markdown=report.md"]
             violations = [one for one in self.report("check", name, *reports)["verdicts"] if "path" in one]
@@ -102,8 +94,9 @@ class Laws:
             verdict = self.dice.choice(violations)
             yield from self.names_it(verdict, texts | self.shown(verdict))
             yield self.expects_it(name, verdict)
-            if (compared := compared + 1) == self.count:
-                break
+            return
+
+    def hunted_causes(self) -> Iterator[str]:
         for verdict in self.hunted(self.design)["verdicts"]:
             if not verdict["stall"]:
                 yield from self.names_it(verdict, self.shown(verdict))
@@ -137,7 +130,7 @@ class Laws:
         return f"{name}: {differences}" if differences else ""
 
     def hunted(self, *arguments: str) -> Json:
-        return self.report("hunt", *arguments, "--effort=1")
+        return self.report("hunt", *arguments, "--effort=1", f"--seed={self.hunt_seed}")
 
     def file(self) -> str:
         """Returns a file with settings under Kafka's names and keys under their own."""
@@ -160,18 +153,17 @@ class Laws:
 
     def printed(self) -> Iterator[str]:
         varying = {"seconds", "memory_bytes", "peak_memory_bytes", "checksum"}
-        for _ in range(self.count):
-            results, texts = [], [self.file()]
-            for _ in range(2):
-                (self.folder / "own.yaml").write_text(texts[-1])
-                checked = self.report("check", "own.yaml", "--walks=300")
-                if "conclusion" in checked:
-                    checked["conclusion"] = re.sub(r" in [\d.]+ s\b", "", checked["conclusion"])
-                results.append(without([checked, self.hunted("own.yaml")], varying))
-                texts.append(self.run("check", "own.yaml", "--print-config").stdout)
-            for command, own, other in zip(("check", "hunt"), *results, strict=True):
-                keys = [key for key in own if own[key] != other.get(key)]
-                yield f"{texts[0]}: {command} of the printed file differs in {keys}" if keys else ""
+        results, texts = [], [self.file()]
+        for _ in range(2):
+            (self.folder / "own.yaml").write_text(texts[-1])
+            checked = self.report("check", "own.yaml", "--walks=300")
+            if "conclusion" in checked:
+                checked["conclusion"] = re.sub(r" in [\d.]+ s\b", "", checked["conclusion"])
+            results.append(without([checked, self.hunted("own.yaml")], varying))
+            texts.append(self.run("check", "own.yaml", "--print-config").stdout)
+        for command, own, other in zip(("check", "hunt"), *results, strict=True):
+            keys = [key for key in own if own[key] != other.get(key)]
+            yield f"{texts[0]}: {command} of the printed file differs in {keys}" if keys else ""
 
     def saved(self) -> Iterator[str]:
         self.hunted(self.design, "--save=saved")
@@ -187,45 +179,16 @@ class Laws:
                 found = self.run("check", str(file), "--threads=1", *flags).returncode
                 yield "" if found == code else f"{self.design}: {file.name} {' '.join(flags)} exits with {found}"
 
-    def has_cause(self, cause: str) -> bool:
-        hunt = self.report("hunt", self.design, f"--until={cause}", "--more-events", "--effort=10")
-        return any(one["cause"] == cause for part in hunt.get("hunts", [hunt]) for one in part["verdicts"])
 
-    def mutants(self) -> Iterator[str]:
-        # A real mistake has no switch, so the mutant's own name must not be available as a cause.
-        self.variables["FENCEPOST_KEEP_MUTANT"] = "1"
-        names = self.run("variants", "--mutants", self.protocol.name).stdout
-        # A hunt of the design alone must confirm each known cause that a mutant is said to reach sooner.
-        has_cause = functools.cache(self.has_cause)
-        for mutant in re.findall(r"(?m)^  (\S+)", names):
-            hunt = self.hunted(f"{self.design}+{mutant}", f"--seed={self.dice.randrange(10**6)}")
-            added = [one for one in hunt["verdicts"] if one["regression"]]
-            named = [one for one in added if one["finding"] or one["known_limit"]]
-            wrong = [one for one in named if one["as_expected"] or not one["reached_earlier"]]
-            wrong += [one for one in named if one not in wrong and not has_cause(one["cause"])]
-            yield "\n".join(f"{one['configuration']}, {one['name']}, {one['path']}: {one['cause']}" for one in wrong)
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("designs", nargs="+")
-    parser.add_argument("--model", type=Path, default="target/release/fencepost-model")
-    parser.add_argument("--law", action="append", choices=[*USUAL, "mutants"], help=f"default: {', '.join(USUAL)}")
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--count", type=int, default=10, help="questions and files per design")
-    args = parser.parse_args()
-    cases = problems = 0
-    for name in args.designs:
-        design = name if "/" in name else f"{name}/latest"
-        for law in args.law or USUAL:
-            with tempfile.TemporaryDirectory() as folder:
-                dice = random.Random(f"{args.seed} {design} {law}")
-                results = list(getattr(Laws(str(args.model.resolve()), design, dice, args.count, Path(folder)), law)())
-            broken = [result for result in results if result]
-            print(*broken, f"{design}, {law}: {len(results)} cases, {len(broken)} problems", sep="\n", flush=True)
-            cases, problems = cases + len(results), problems + len(broken)
-    return 1 if problems or not cases else 0
+def causes(case: Case) -> Iterator[Judged]:
+    # A question costs a small part of a hunt, so it gets more turns.
+    rules = [Laws.causes, Laws.printed, Laws.causes, Laws.saved, Laws.causes, Laws.hunted_causes]
+    rule, case = case.turn(rules)
+    design = case.among([*(f"{model}/latest" for model in model_names()), *OLD_DESIGNS])
+    with tempfile.TemporaryDirectory() as folder:
+        for problem in rule(Laws(design, case.dice, case.tool_seed(), Path(folder))):
+            yield Judged(rule.__name__, problem)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    play("causes", causes, "causes", "printed")

@@ -1,4 +1,4 @@
-"""Checks the laws of docs/reference/stories.md on seeded random stories.
+"""The law `stories`: random stories keep the rules of docs/reference/stories.md.
 
 verbs     Every verb happens in one of the stories of `stories.yaml`.
 room      The largest bounds remove no violation, and allow no step that cannot happen.
@@ -14,20 +14,18 @@ clients   `serve` plays the built-in consumer stories of a release, and the clas
 A random story starts as a built-in story or one of `stories.yaml`, and then grows by steps of all of them.
 """
 
-import argparse
 import json
 import random
 import re
 import subprocess
-import sys
 import tempfile
-from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 import yaml
+from law import Case, Judged, play
 
 SAMPLES = yaml.safe_load(Path(".ci/checks/stories.yaml").read_text())
 VERBS = yaml.safe_load(Path("model/src/story/verbs.yaml").read_text())
@@ -79,19 +77,15 @@ class Result:
 
 
 class Laws:
-    def __init__(self, bin_dir: Path, folder: Path) -> None:
-        self.bin_dir, self.file, self.report = bin_dir, folder / "story.yaml", folder / "report.json"
-        self.judged: Counter[str] = Counter()
-        self.problems = 0
+    def __init__(self, folder: Path) -> None:
+        self.file, self.report = folder / "story.yaml", folder / "report.json"
+        self.judged: list[Judged] = []
 
-    def judge(self, law: str, holds: bool, *evidence: object) -> None:
-        self.judged[law] += 1
-        if not holds:
-            self.problems += 1
-            print(f"The law `{law}` is broken:", *evidence, sep="\n  ", flush=True)
+    def judge(self, rule: str, holds: bool, *evidence: object) -> None:
+        self.judged.append(Judged(rule, "" if holds else "\n".join(map(str, evidence))))
 
     def run(self, program: str, *arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
-        command = [str(self.bin_dir / f"fencepost-{program}"), *arguments]
+        command = [f"fencepost-{program}", *arguments]
         return subprocess.run(command, input=given, capture_output=True, text=True, check=False)
 
     def ask(self, command: str, story: Story, *flags: str) -> subprocess.CompletedProcess[str]:
@@ -293,28 +287,22 @@ def renamed(step: Step, peers: list[str], dice: random.Random) -> Step:
     return result
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("models", nargs="*", default=list(VERBS), help="default: all that have stories")
-    parser.add_argument("--bin-dir", type=Path, default="target/release")
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--count", type=int, default=60, help="stories per model; every third one is long")
-    args = parser.parse_args()
+def stories(case: Case) -> list[Judged]:
+    """The models take turns. A model's first case also has its fixed stories, and every third story is long."""
+    model, case = case.turn(list(VERBS))
     with tempfile.TemporaryDirectory() as folder:
-        laws = Laws(args.bin_dir, Path(folder))
-        for model in args.models:
+        laws = Laws(Path(folder))
+        if case.number == 0:
             laws.verbs(model)
             if model == "consumer":
                 laws.clients()
             if model == "compaction":
                 laws.two_replicas()
-            for number in range(args.count):
-                if model == "replication":
-                    laws.fail_over(random.Random(f"{args.seed} fail-over {number}"))
-                laws.grow(model, random.Random(f"{args.seed} {model} {number}"), 24 if number % 3 == 1 else 12)
-    print(", ".join(f"{law}: {count} cases" for law, count in laws.judged.items()) + f"; {laws.problems} problems")
-    return 1 if laws.problems else 0
+        if model == "replication":
+            laws.fail_over(case.dice)
+        laws.grow(model, case.dice, 24 if case.number % 3 == 1 else 12)
+    return laws.judged
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    play("stories", stories, "verbs", "room")
