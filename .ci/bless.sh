@@ -27,6 +27,7 @@ step cargo test --quiet --release --workspace --test fixtures -- --include-ignor
 step python3 .ci/checks/route.py --bless
 step cargo test --quiet --release --workspace --test commands the_failing_traces -- --include-ignored
 step python3 docs/tools/finding_pages.py --bless
+step python3 docs/tools/figures.py --bless
 step cargo test --quiet --release --workspace --no-fail-fast
 step python3 docs/tools/check_commands.py --bin-dir "$bin" --bless
 # Only a driver can update its list, so this step only names the lists that lack a new trace.

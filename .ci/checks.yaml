@@ -84,7 +84,7 @@ gates:
     needs: [programs]
     lane: cargo
     budget: 80
-    run: python3 .ci/released/documented.py "${releases[-1]}"
+    run: python3 .ci/released/documented.py
 
   kafka:
     guards: The classes of the newest Kafka match their expectation lists and still show Kafka's bugs, and the drivers' scripts pass their tests.
@@ -132,6 +132,7 @@ gates:
     run: |
       python3 docs/tools/check_links.py
       python3 docs/tools/finding_pages.py
+      python3 docs/tools/figures.py
       python3 docs/tools/check_commands.py --bin-dir "$bin"
 
   check:
@@ -176,6 +177,12 @@ gates:
         echo "${export[*]}"
         fencepost-model "${export[@]}" | fencepost-conformance replay - | tee /dev/stderr | grep -x 'PASS .* 0 skipped'
       done
+  experiments:
+    guards: Each observation names its versions, no demo has changed since it ran, and the edits of the experiment `patches` still apply.
+    budget: 2
+    run: |
+      python3 $evidence/check_observations.py
+      python3 model/benches/experiments/patches.py edits
   lists:
     guards: Our expectation lists know every built-in trace.
     needs: [programs]
@@ -185,7 +192,7 @@ gates:
     guards: The latest release's stored files open, and its rules keep their verdicts.
     needs: [programs]
     budget: 40
-    run: python3 .ci/released/check.py "${releases[-1]}"
+    run: python3 .ci/released/check.py latest
   kip-tests:
     guards: The exported folder of each KIP passes the manual's examples, and fails them with that KIP's bug.
     needs: [programs]
@@ -268,11 +275,11 @@ laws:
 
 release:
   slow-tests:
-    guards: The tests that the README's command ignores pass.
+    guards: The tests that the README's command ignores pass, and so do the others with the release's seed.
     needs: [tests]
     lane: cargo
     budget: 350
-    run: PROPTEST_RNG_SEED=$LAW_SEED cargo test --release --workspace --no-fail-fast -- --ignored --skip the_failing_traces
+    run: PROPTEST_RNG_SEED=$LAW_SEED cargo test --release --workspace --no-fail-fast -- --include-ignored --skip the_failing_traces
   rustdoc:
     guards: The documentation of the Rust libraries has no warning.
     lane: cargo
@@ -302,7 +309,7 @@ release:
     guards: The stored files of all older releases open.
     needs: [programs]
     budget: 100
-    run: python3 .ci/released/check.py "${releases[@]::${#releases[@]}-1}"
+    run: python3 .ci/released/check.py older
   all-proofs:
     guards: All theorems hold, and match the models.
     needs: [programs]

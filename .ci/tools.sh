@@ -1,15 +1,12 @@
 # shellcheck shell=bash
-# The environment of every gate and item. For each NAME in its `needs`, the function need_NAME runs first.
+# The environment of every check. For each NAME in its `needs`, the function need_NAME runs first.
 
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/fencepost-ci
 export PATH=$PATH:$tools/bin
 export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
 drivers=conformance/drivers
-# shellcheck disable=SC2034 # The gates read it.
+# shellcheck disable=SC2034 # The checks read it.
 evidence=conformance/evidence
-# The releases whose stored files must open, the oldest first.
-# shellcheck disable=SC2034 # The gates read it.
-mapfile -t releases < <(sed -n 's/^\[\(.*\)\]$/\1/p' .ci/released/corrected.txt)
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
@@ -40,7 +37,7 @@ need_java() {
   mvn -B --version 2>&1 | grep -E 'Apache Maven (3\.[1-9][0-9]|[4-9])' || lacks "Maven 3.10"
 }
 
-# need_kafka [RELEASE], need_classes [RELEASE]: prepare what several items would otherwise build at once.
+# need_kafka [RELEASE], need_classes [RELEASE]: prepare what several checks would otherwise build at once.
 need_kafka() { prepare_kafka "${1:-}" 'use_broker_driver; use_release_jars'; }
 need_classes() { prepare_kafka "${1:-}" use_class_driver; }
 prepare_kafka() { need_java && version=${1:-$($drivers/newest-kafka)} bash -ec "source $drivers/kafka/common.sh; $2"; }

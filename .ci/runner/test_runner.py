@@ -59,7 +59,7 @@ class Scratch(unittest.TestCase):
         self.git("init", "-q", "--initial-branch=main")
         tools = (ROOT / ".ci/tools.sh").read_text() + "need_nothing() { lacks 'a tool'; }\n"
         tools += "need_something() { test ! -e steer/no-tool || lacks 'another tool'; }\n"
-        self.write({".ci/checks.yaml": CHECKS, ".ci/tools.sh": tools, ".ci/released/corrected.txt": ""})
+        self.write({".ci/checks.yaml": CHECKS, ".ci/tools.sh": tools})
         self.write({".ci/checks/law.py": (ROOT / ".ci/checks/law.py").read_text(), "dice.py": LAW})
         self.commit({"Cargo.toml": 'workspace.package.version = "1.0.0"', ".gitignore": "target\nsteer"})
 
