@@ -141,7 +141,8 @@ fn told<T: std::str::FromStr>(name: &str) -> Option<T> {
 #[test]
 #[ignore = "not a test: the entry point of the child processes"]
 fn child() {
-    let file: PathBuf = told("CHILD_HOSTS").expect("started by a test");
+    // A run of all ignored tests also starts this function.
+    let Some(file) = told::<PathBuf>("CHILD_HOSTS") else { return };
     let process = told("CHILD_PROCESS").expect("a number");
     let hosts = hosts::read(&file, process).expect("a hosts file");
     let wait = Duration::from_secs(told("CHILD_WAIT").expect("seconds"));

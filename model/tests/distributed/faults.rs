@@ -54,7 +54,7 @@ fn a_process_that_dies_ends_the_others() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_process_that_falls_silent_ends_the_others() {
     let directory = tempfile::tempdir().expect("a directory");
     let (hosts, ports) = hosts_file(directory.path(), 2);
@@ -112,7 +112,7 @@ fn wire(from: u16, to: u16) -> Arc<Mutex<Vec<TcpStream>>> {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn losing_the_data_or_control_connection_stops_both_processes() {
     for lost in [0, 1] {
         let directory = tempfile::tempdir().expect("a directory");

@@ -6,3 +6,6 @@ mod faults;
 mod meeting;
 mod protocols;
 mod puzzle;
+#[expect(dead_code, reason = "this program only takes samples")]
+#[path = "../engine/seeded.rs"]
+mod seeded;

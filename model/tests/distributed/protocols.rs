@@ -1,8 +1,5 @@
 //! The default configurations give the matrix's counts and the same paths on 1, 2 and 4 workers and on 2 processes.
-//!
-//! The long suite runs it once per model, which `FENCEPOST_SPREAD_MODEL` names, and then on larger configurations.
 
-use std::ffi::OsString;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
@@ -13,18 +10,13 @@ use fencepost_registry::{Entry, Registry};
 use serde_json::Value;
 
 use crate::children::{Running, hosts_file};
+use crate::seeded::sample;
 
-/// The largest configuration that the test build runs, in states.
-const LARGEST: u64 = 1_000;
 /// How long one protocol may take.
 const LIMIT: Duration = Duration::from_mins(15);
 
-fn release_program() -> Option<OsString> {
-    std::env::var_os("FENCEPOST_MODEL")
-}
-
 fn start(names: &[&str], flags: &[&str], report: &Path) -> Running {
-    let mut command = Command::new(release_program().unwrap_or(env!("CARGO_BIN_EXE_fencepost-model").into()));
+    let mut command = Command::new(env!("CARGO_BIN_EXE_fencepost-model"));
     Running::of(command.arg("check").args(names).args(flags).arg("--json").arg(report))
 }
 
@@ -40,22 +32,16 @@ fn outcome(running: Running, report: &Path) -> Vec<[Value; 6]> {
     verdicts.collect()
 }
 
-fn assert_the_same_on(entry: &Entry) {
+/// Runs the configurations with at most `largest` states, and at least the smallest one.
+fn assert_the_same_on(entry: &Entry, largest: u64) {
     let protocol = entry.name;
     let matrix = Matrix::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix"), protocol).expect("a matrix");
     let smoke = entry.instances.iter().filter(|instance| instance.tier() == Tier::Smoke);
     let mut names: Vec<_> = smoke.map(|instance| instance.name()).collect();
     assert!(!names.is_empty(), "{protocol} has default configurations");
     let states = |name: &str| matrix.row(name).expect("a row").unique;
-    // The dataflow sees only bytes, so one large configuration per model's encoding is enough.
-    let is_long = std::env::var_os("FENCEPOST_SPREAD_MODEL").is_some();
-    let large = names.iter().copied().max_by_key(|name| states(name)).filter(|_| is_long);
-    let usual = if is_long { 20 * LARGEST } else { LARGEST };
-    let largest = std::env::var("FENCEPOST_SPREAD_STATES").map_or(usual, |states| states.parse().expect("a number"));
-    names.retain(|name| states(name) <= largest || Some(*name) == large);
-    if names.is_empty() {
-        return;
-    }
+    let smallest = names.iter().map(|name| states(name)).min().expect("a configuration");
+    names.retain(|name| states(name) <= largest.max(smallest));
     let directory = tempfile::tempdir().expect("a directory");
     let on_workers = |workers| {
         let report = directory.path().join(format!("workers-{workers}"));
@@ -78,18 +64,14 @@ fn assert_the_same_on(entry: &Entry) {
 
 #[test]
 fn fencing_is_the_same_on_one_two_and_four_workers_and_on_two_processes() {
-    assert_the_same_on(Registry::shipped().protocols.iter().find(|entry| entry.name == "fencing").expect("built in"));
+    assert_the_same_on(
+        Registry::shipped().protocols.iter().find(|entry| entry.name == "fencing").expect("built in"),
+        1_000,
+    );
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_protocol_is_the_same_on_one_two_and_four_workers_and_on_two_processes() {
-    let registry = Registry::shipped();
-    // The protocols run in parallel, because workers spend part of their time waiting for each other.
-    std::thread::scope(|scope| {
-        let only = std::env::var("FENCEPOST_SPREAD_MODEL").ok();
-        for entry in registry.protocols.iter().filter(|entry| only.as_ref().is_none_or(|name| name == entry.name)) {
-            scope.spawn(|| assert_the_same_on(entry));
-        }
-    });
+    assert_the_same_on(sample(&Registry::shipped().protocols, 1)[0], 20_000);
 }

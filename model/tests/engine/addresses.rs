@@ -58,7 +58,7 @@ fn first_row<'a>(index: &'a str, name: &str) -> Option<&'a str> {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_name_of_a_bug_is_an_address_and_comes_first_in_the_search() {
     let server = Server::start(&Folder::new(), "");
     let index = server.get("");
@@ -71,7 +71,7 @@ fn every_name_of_a_bug_is_an_address_and_comes_first_in_the_search() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_name_or_a_title_leads_to_its_page_and_to_its_explorer() {
     let server = Server::start(&Folder::new(), "lost-ack");
     for (route, target) in [
@@ -113,7 +113,7 @@ fn only_a_post_from_the_explorers_own_page_starts_a_search() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_folder_of_questions_is_served_with_a_page_and_an_explorer_for_each() {
     let story = "title: Nothing is lost\nconfiguration: compaction/4.4\nsteps: [append l, read]";
     let question = "title: A skipped record\nconfiguration: consumer/kip-320/lost-suffix";

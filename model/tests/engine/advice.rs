@@ -40,7 +40,7 @@ fn releases_after(text: &str, start: &str) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn no_advice_leads_into_a_release_that_its_own_report_says_to_leave() {
     let folder = Folder::new();
     let report = |flags: &str| expect(&folder, &format!("findings --format actions --release {flags}"), 0, &[]);

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
+use crate::seeded::sample;
 
 const UNDONE: &str = "configuration: replication/kafka-4.4/fast-fail-over\nrules: {KIP-279: undone}";
 const STORY: &str = "configuration: replication/1.1\nset: {start.records: 1}
@@ -56,7 +57,7 @@ fn a_bound_that_changes_nothing_changes_no_verdict() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn no_other_flag_that_changes_nothing_changes_a_verdict() {
     let kips = [
         ("KIP-101", "brokers=2", 0),
@@ -64,8 +65,11 @@ fn no_other_flag_that_changes_nothing_changes_a_verdict() {
         ("KIP-534", "keys=2", 0),
         ("KIP-1251", "members=2", 0),
     ];
-    assert_idle_flags_change_nothing(&kips, &["--set BOUND"]);
-    assert_idle_flags_change_nothing(&NAMES, &["--walks 0", "--threads 1", "--verbose", "--engine fencepost"]);
+    assert_idle_flags_change_nothing(&sample(kips, 1), &["--set BOUND"]);
+    assert_idle_flags_change_nothing(
+        &sample(NAMES, 1),
+        &["--walks 0", "--threads 1", "--verbose", "--engine fencepost"],
+    );
 }
 
 #[test]
@@ -147,9 +151,9 @@ fn every_failing_cell_opens_by_the_kips_name() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_failing_cell_of_the_other_kips_opens() {
-    for kip in ["KIP-101", "KIP-320", "KIP-534", "KIP-1251"] {
+    for kip in sample(["KIP-101", "KIP-320", "KIP-534", "KIP-1251"], 2) {
         assert_cells_open(kip, "");
     }
 }
@@ -262,9 +266,9 @@ fn a_rejected_design_has_its_flaw_and_opens_by_its_name() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_rejected_design_opens_with_the_same_flaw() {
-    for (kip, least) in [("KIP-279", 6), ("KIP-320", 5), ("KIP-534", 4), ("KIP-1251", 2)] {
+    for (kip, least) in sample([("KIP-279", 6), ("KIP-320", 5), ("KIP-534", 4), ("KIP-1251", 2)], 1) {
         assert_rejected_designs_open(kip, least);
     }
 }

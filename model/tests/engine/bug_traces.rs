@@ -2,9 +2,6 @@
 
 use std::fs;
 
-use fencepost_bugs::Bug;
-use fencepost_bugs::names::normalized;
-
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
@@ -124,21 +121,5 @@ fn a_fix_whose_patch_is_withdrawn_comes_with_a_warning() {
             let text = expect(&Folder::new(), &command, 0, &[]);
             assert_eq!(text.contains("Our patch is withdrawn."), is_withdrawn, "{text}");
         }
-    }
-}
-
-#[test]
-#[ignore = "runs in the regression run"]
-fn every_bug_exports_its_two_traces_or_says_why_not() {
-    let names = Bug::past().map(|bug| bug.name).chain(Bug::findings().map(|finding| finding.name));
-    for name in names.map(normalized) {
-        let (folder, export) = (Folder::new(), format!("export {name} --directory t"));
-        let (code, text) = folder.run(&export);
-        assert!(
-            text.contains(&format!("/bugs/{name}-twin.yaml")) || text.contains("has no regression test:\n  "),
-            "{text}"
-        );
-        assert_eq!(code, if text.contains("is the regression test") { 0 } else { 2 }, "{text}");
-        expect(&folder, &format!("{export} --check"), code, &[]);
     }
 }

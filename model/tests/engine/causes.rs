@@ -100,7 +100,7 @@ fn a_limit_is_named_on_every_variant() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_hunt_shows_the_loss_that_a_setting_permits_and_passes() {
     let folder = Folder::new();
     let hunt = "hunt replication/fixed --rule watermark_check=at-once --set unclean.leader.election.enable=true \
@@ -273,7 +273,7 @@ fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_fix_adds_a_limit_that_it_reaches_sooner() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
     let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 1 --fail-on new";

@@ -1,6 +1,12 @@
-//! What a change fixes and adds, in `hunt` and in `check`. The laws of that comparison are tested in `hunt/laws.rs`.
+//! What a change fixes and adds, in `hunt` and in `check`. The laws of that comparison are tested in `laws/reviews.rs`.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
+use std::fmt::Write;
+
+use fencepost_engine::keys::text;
+use fencepost_model::testing::hunt::Plan;
+use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 
 use crate::answers::words;
 use crate::program::Folder;
@@ -8,10 +14,29 @@ use crate::questions::{expect, read};
 
 const HUNT: &str = "--effort 1 --threads 1 --fail-on new --json r.json --junit j --markdown m";
 
+/// Flags that switch off every fault of the model but those with the keys in `kept`. A review then has few bounds to compare.
+fn only_faults(model: &str, kept: &str) -> String {
+    let plan = Plan::stored(model).expect("a plan");
+    let mut keys: BTreeSet<_> = plan.faults.values().flatten().flat_map(|fault| &fault.0).map(|(key, _)| key).collect();
+    for (key, _) in plan.sizes.iter().flat_map(|size| &size.0) {
+        keys.remove(key);
+    }
+    let question = Question::parse(&format!("{model}/fixed/general")).expect("a name");
+    let mut flags = String::new();
+    for key in Registry::shipped().configure(&question).expect("a configuration").bounds {
+        let is_kept = kept.split(' ').any(|name| name == key.name);
+        if keys.contains(&key.name) && key.kafka_name.is_none() && !is_kept {
+            let _ = write!(flags, " --set '{}={}'", key.name, text(&key.value));
+        }
+    }
+    flags
+}
+
 #[test]
 fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {
+    let pins = only_faults("fencing", "subscriptions other_partitions assign_step outside answers");
     let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0, this fixes 2 bugs and adds");
-    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {HUNT}");
+    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {pins} {HUNT}");
     let text = expect(&folder, &hunt, 1, &["PASS  Fixed: Known finding late-subscription", "The change acts at step"]);
     assert!(text.starts_with(sentence), "{text}");
     assert!(["j", "m"].iter().all(|file| read(&folder, file).contains(sentence)));
@@ -28,14 +53,14 @@ fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {
 
 #[test]
 fn a_hunt_adds_a_cost_that_no_property_names() {
+    let pins = only_faults("controller", "deletions stops fences");
     let folder = Folder::new();
-    let hunt = format!("hunt controller/4.4 --rule deletion_waits_for_fenced=true {HUNT}");
+    let hunt = format!("hunt controller/4.4 --rule deletion_waits_for_fenced=true {pins} {HUNT}");
     expect(&folder, &hunt, 1, &["fixes 1 bug and adds 1", "ends without a response to DeleteRecords"]);
     assert!(folder.report()["cost"]["events"].is_array() && read(&folder, "j").contains("<failure"));
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
     let folder = Folder::new();
     let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}");
@@ -48,8 +73,9 @@ fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
 /// Kafka has `resent-proposal` too, but keeps the record after these events.
 #[test]
 fn a_loss_with_the_name_of_a_known_bug_is_added() {
+    let pins = only_faults("replication", "resends unfences");
     let folder = Folder::new();
-    let hunt = format!("hunt replication/4.4 --rule watermark_check=at-once {HUNT}");
+    let hunt = format!("hunt replication/4.4 --rule watermark_check=at-once {pins} {HUNT}");
     let text = words(&expect(&folder, &hunt, 1, &["Added: Known finding resent-proposal"]));
     assert!(text.contains("nothing is lost after the same events") && text.contains("reaches it sooner"), "{text}");
     let report = folder.report();
@@ -61,13 +87,12 @@ fn a_loss_with_the_name_of_a_known_bug_is_added() {
 /// The search of these bounds is too large, and Kafka has the same known limit in others.
 #[test]
 fn a_counterexample_that_only_the_change_has_is_decided_on_its_own_events() {
-    let hunt = format!("hunt consumer/4.4 --rule confirmation=end-offset-and-epoch {HUNT}");
+    let hunt = format!("hunt consumer/4.4 --rule confirmation=end-offset-and-epoch {HUNT} --until new");
     let text = words(&expect(&Folder::new(), &hunt, 1, &["Added: Known limit", "no-false-truncation"]));
     assert!(text.contains("holds after the same events") && !text.contains("loses a record"), "{text}");
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_larger_replication_factor_hides_no_loss() {
     for change in [
         "--rule last_member_is_remembered=true --set replication.factor=3",
@@ -79,11 +104,12 @@ fn a_larger_replication_factor_hides_no_loss() {
 
 /// With this rule, the steps of `stale-future-replica` need one more write.
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_bug_that_needs_one_more_event_is_not_fixed() {
+    let pins = only_faults("replication", "moves chosen preferred crashes restarts");
     let folder = Folder::new();
-    expect(&folder, &format!("hunt replication/4.4 --rule epoch_mark=first-append {HUNT}"), 1, &[]);
+    expect(&folder, &format!("hunt replication/4.4 --rule epoch_mark=first-append {pins} {HUNT}"), 1, &[]);
     let report = folder.report();
+    assert!(report.to_string().contains("stale-future-replica"), "{report}");
     let fixed = report["fixed"].as_array().expect("a list");
     assert!(fixed.iter().all(|one| one["cause"] != "stale-future-replica" || one["change"] != "fixed"), "{fixed:#?}");
 }
@@ -101,8 +127,8 @@ fn write_question(folder: &Folder, text: &str) {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_file_accepts_a_harm_only_with_its_cause() {
+    let pins = only_faults("controller", "deletions");
     let folder = Folder::new();
     let design = "configuration: controller/4.4/general\nrules: {deletion_waits_for_fenced: true}\n";
     for (accepted, code, words) in [
@@ -113,7 +139,7 @@ fn a_file_accepts_a_harm_only_with_its_cause() {
         ("no-reply because rule-elr_drains", 2, "The other harms are record-lost"),
     ] {
         write_question(&folder, &format!("{design}expect: {{accepted: [{accepted}]}}"));
-        expect(&folder, "hunt q.yaml --effort 1 --until new", code, &[words]);
+        expect(&folder, &format!("hunt q.yaml --effort 1 --until new --set brokers=2 {pins}"), code, &[words]);
     }
 }
 
@@ -138,13 +164,13 @@ fn an_expected_stall_does_not_accept_the_other_harms_of_its_cause() {
 
 /// The rule acts only after an unclean election.
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_rule_that_a_file_leaves_untested_must_act_in_one_of_its_hunts() {
+    let pins = only_faults("tiering", "");
     let folder = Folder::new();
     let design = "configuration: tiering/4.4/general\nrules: {reads_within_epochs: true}\n";
     write_question(&folder, &format!("{design}expect: {{untested: [reads_within_epochs]}}"));
-    expect(&folder, "hunt q.yaml --effort 1", 2, &["took no effect"]);
-    expect(&folder, "hunt q.yaml --effort 1 --more-events", 0, &[]);
+    expect(&folder, &format!("hunt q.yaml --effort 1 {pins}"), 2, &["took no effect"]);
+    expect(&folder, &format!("hunt q.yaml --effort 1 --more-events {pins}"), 0, &[]);
 }
 
 #[test]
@@ -154,26 +180,23 @@ fn a_question_that_tests_nothing_is_an_error_in_its_first_line_too() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_spare_broker_hides_no_cost() {
     for brokers in [3, 4] {
         let hunt = format!("hunt controller/4.4 --rule election_completes_reassignment=true --set brokers={brokers}");
-        expect(&Folder::new(), &format!("{hunt} {HUNT}"), 1, &["Added: the design loses a record"]);
+        expect(&Folder::new(), &format!("{hunt} {HUNT} --until new"), 1, &["Added: the design loses a record"]);
     }
 }
 
 /// Kafka 3.9.0 and 4.0.0 have this rule, and return no aborted record in the finding's steps.
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_rule_that_fixes_a_long_counterexample_has_taken_effect() {
     let hunt = format!("hunt compaction/4.4 --rule offset_index=per-append {HUNT}");
     expect(&Folder::new(), &hunt, 0, &["fixes 1 bug, with no added harm found", "follower-hides-abort"]);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_cost_shows_in_a_larger_group_too() {
-    let hunt = "hunt fencing/fixed --rule heartbeat_fields=all --set members=3 --effort 1 --fail-on new";
+    let hunt = "hunt fencing/fixed --rule heartbeat_fields=all --set members=3 --effort 1 --until new";
     expect(&Folder::new(), hunt, 1, &["Added: ", "group-epochs-monotonic"]);
 }
 
@@ -186,9 +209,10 @@ fn a_shorter_known_violation_does_not_hide_an_added_one() {
 
 #[test]
 fn a_hunt_must_reach_the_fault_that_the_user_has_pinned() {
+    let pins = only_faults("replication", "lossy crashes");
     expect(
         &Folder::new(),
-        &format!("hunt replication/fixed --set lossy=A --set crashes=0 {HUNT}"),
+        &format!("hunt replication/fixed --set lossy=A --set crashes=0 {pins} {HUNT}"),
         2,
         &["never occurred"],
     );
@@ -248,7 +272,6 @@ fn a_setting_does_not_fix_a_loss_that_it_still_permits() {
 
 /// With each of these changes, the experiments in the changed design cannot name one of Kafka's own violations.
 #[test]
-#[ignore = "runs in the regression run"]
 fn an_unchanged_violation_keeps_the_name_that_it_has_in_the_baseline() {
     let folder = Folder::new();
     for design in ["classic/4.4+generation-not-checked", "compaction/4.4 --rule KIP-534=undone"] {
@@ -267,8 +290,9 @@ fn a_property_that_the_change_leaves_unexercised_is_not_fixed() {
 
 #[test]
 fn a_rule_that_the_design_already_has_gets_a_warning() {
+    let pins = only_faults("fencing", "");
     let folder = Folder::new();
-    for command in ["check fencing/4.4/general:commits=1", &format!("hunt fencing/4.4 {HUNT}")] {
+    for command in ["check fencing/4.4/general:commits=1", &format!("hunt fencing/4.4 {HUNT} {pins}")] {
         expect(&folder, &format!("{command} --rule unrevoked_exit=epoch-kept"), 0, &["already has that value"]);
     }
     expect(&folder, "check KIP-1251 --rule unrevoked_exit=epoch-kept", 0, &["already has your rule"]);
@@ -288,19 +312,25 @@ fn a_kip_does_not_list_a_fault_as_both_covered_and_not_covered() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_property_that_breaks_only_after_an_unclean_election_fails_unless_the_user_rules_those_out() {
-    let hunt = "hunt tiering/4.4+read-ignores-epoch --effort 3 --threads 1 --no-stored-paths";
-    expect(&Folder::new(), hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);
+    let pins = only_faults("tiering", "");
+    let hunt = format!("hunt tiering/4.4+read-ignores-epoch --effort 1 --threads 1 --no-stored-paths {pins}");
+    expect(&Folder::new(), &hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);
     expect(&Folder::new(), &format!("{hunt} --set unclean=false"), 0, &["no added harm found"]);
     // This one needs old brokers, which are off, and an election too.
-    expect(&Folder::new(), "hunt consumer/4.4+version-ignored --effort 3 --threads 1", 1, &["validation-ends"]);
+    expect(
+        &Folder::new(),
+        "hunt consumer/4.4+version-ignored --effort 3 --threads 1 --until new",
+        1,
+        &["validation-ends"],
+    );
 }
 
 #[test]
 fn every_example_of_a_design_has_its_settings_and_every_report_has_the_cost_of_its_rule() {
+    let pins = only_faults("replication", "resends unfences");
     let folder = Folder::new();
-    let hunt = format!("hunt replication/4.3 --set min.insync.replicas=2 --rule watermark_check=at-once {HUNT}");
+    let hunt = format!("hunt replication/4.3 --set min.insync.replicas=2 {pins} --rule watermark_check=at-once {HUNT}");
     let text = expect(&folder, &hunt, 0, &["undecided   resent-proposal"]);
     for entry in folder.report()["verdicts"].as_array().expect("a list") {
         assert!(entry["command"].as_str().expect("a command").contains("min_isr=2"), "{entry}");

@@ -20,7 +20,7 @@ fn a_rule_removes_only_its_own_finding() {
 
 /// Each of these needs three kinds of events, and remains when all other findings are fixed.
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_finding_with_a_longer_path_needs_its_own_rule() {
     let folder = Folder::new();
     for (bounds, rule, finding) in [

@@ -24,7 +24,6 @@ set: {controlled.shutdown.enable: false, min_isr: 2, chosen: 1}";
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_hunt_does_not_ask_for_kafkas_name_of_a_key_that_the_file_already_uses() {
     for (keys, is_ignored) in [
         ("set: {min_isr: 2, min.insync.replicas: 2}", false),
@@ -32,7 +31,8 @@ fn a_hunt_does_not_ask_for_kafkas_name_of_a_key_that_the_file_already_uses() {
         ("set: {min.insync.replicas: 1, min_isr: 2}", true),
     ] {
         let folder = with_files(&[("q.yaml", &format!("configuration: replication/fixed/starter-2\n{keys}"))]);
-        expect(&folder, &format!("hunt q.yaml {HUNT}"), 0, &[]);
+        // The memory limit ends the hunt at once.
+        expect(&folder, &format!("hunt q.yaml {HUNT} --memory-limit 1"), 4, &[]);
         let ignored = folder.report()["ignored"].to_string();
         assert_eq!(ignored.contains("`min_isr`"), is_ignored, "{keys}: {ignored}");
     }

@@ -105,7 +105,9 @@ fn every_door_gives_the_same_result_in_every_report() {
             let folder = run(row, plain, &format!("{flags} {REPORTS}"));
             assert_eq!(verdicts(row, &folder), expected, "{} {flags}", row.command);
         }
-        for door in FOLDERS.into_iter().filter(|_| row.command.contains("DIR")) {
+        // The other hunts read their folder in the same way, and end early.
+        let is_whole_hunt = row.command.starts_with("hunt") && row.exit_code == 0;
+        for door in FOLDERS.into_iter().filter(|_| row.command.contains("DIR") && !is_whole_hunt) {
             let folder = run(row, door, &format!("--threads 1 {REPORTS}"));
             assert_eq!(verdicts(row, &folder), expected, "{} in {door:?}", row.command);
         }

@@ -101,7 +101,7 @@ fn a_symbolic_search_that_is_cut_short_has_every_violation_up_to_its_depth() {
 
 #[test]
 #[cfg(target_os = "linux")]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
     // Before KIP-1251, an owner's commit is rejected in 6 steps (`docs/protocols/fencing.md` 8).
     let huge = HUGE.replace("no-fencing", "kafka-4.2");

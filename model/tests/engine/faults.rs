@@ -39,7 +39,7 @@ fn a_fault_that_the_user_enabled_and_that_never_occurs_is_untested_in_every_form
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_engine_records_the_faults_that_occur_and_no_others() {
     let folder = Folder::new();
     // The convergence properties of replication suppose ISR shrinks and timeouts that these bounds do not have.

@@ -176,7 +176,7 @@ fn a_setting_that_a_release_lacks_prevents_no_loss() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn one_topic_or_client_is_enough_to_keep_a_finding() {
     let folder = folder(&[
         ("s", SERVER),

@@ -36,7 +36,7 @@ fn every_format_starts_with_the_losses_that_the_settings_permit() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_model_shows_each_loss_that_a_setting_permits() {
     let folder = Folder::new();
     let flags =
@@ -71,7 +71,7 @@ fn every_printed_name_works_in_findings_and_show() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_jira_report_has_every_part_and_none_of_our_terms() {
     let folder = Folder::new();
     let all = entries(&folder, "");

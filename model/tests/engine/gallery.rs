@@ -53,7 +53,7 @@ fn every_question_has_its_own_pages_under_its_title() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_hunts_fixed_violations_are_compared_with_the_change() {
     let folder = Folder::new();
     folder.run("hunt fencing/4.4 --rule current_epoch=checked-while-behind --effort 1 --json r.json");
@@ -87,7 +87,7 @@ fn the_questions_of_a_gallery_share_its_time_limit() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_release_filter_lists_the_bugs_that_findings_lists() {
     let folder = Folder::new();
     expect(&folder, "gallery --out pages", 0, &[]);

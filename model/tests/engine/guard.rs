@@ -119,7 +119,7 @@ fn a_hunt_does_not_blame_a_release_for_a_later_bug() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_stored_path_has_unclean_elections_only_if_the_user_sets_them() {
     let folder = Folder::new();
     let hunt = "hunt tiering/fixed --rule reads_within_epochs=false --effort 1 --fail-on new --until new";

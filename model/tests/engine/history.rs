@@ -21,7 +21,7 @@ fn names(list: &Value) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_report_has_exactly_the_bugs_of_its_release() {
     let folder = Folder::new();
     let releases: BTreeSet<_> = Bug::past().flat_map(|bug| bug.fixed_in.iter().chain([&bug.since])).collect();

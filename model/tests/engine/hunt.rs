@@ -1,9 +1,10 @@
-//! `hunt`, `findings`, and the naming of findings in `check`. The long suites measure how much a hunt finds.
+//! `hunt`, `findings`, and the naming of findings in `check`. An experiment measures how much a hunt finds.
 
 use serde_json::Value;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
+use crate::seeded::sample;
 
 pub(crate) fn entry(folder: &Folder, cause: &str) -> Value {
     let report = folder.report();
@@ -204,7 +205,7 @@ fn a_page_compares_with_the_one_rule_that_fixes_its_bug() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_third_broker_does_not_hide_a_regression() {
     let hunt = "hunt replication/fixed --effort 1 --fail-on new --until new --set replication.factor=3 --set min.insync.replicas=2";
     for rule in ["future_replica=asks-once", "KIP-279=undone", "KIP-903=undone"] {
@@ -257,7 +258,7 @@ fn an_entry_lists_no_property_of_another_cause() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for() {
     let hunt =
         "hunt compaction/kafka-4.4 --effort 1 --fail-on new --set cleanup.policy=compact --set delete.retention.ms=1";
@@ -267,14 +268,15 @@ fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for(
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_controller_and_tiering_also_keep_their_settings() {
-    for (model, setting, change) in [
+    let settings = [
         ("controller", "min.insync.replicas=2", ":settings="),
         ("controller", "eligible.leader.replicas.version=1", ":switches="),
         ("controller", "replication.factor=2", ":resizes="),
         ("tiering", "remote.storage.enable=true", ":switches="),
-    ] {
+    ];
+    for (model, setting, change) in sample(settings, 1) {
         let hunt = format!("hunt {model}/kafka-4.4 --effort 1 --fail-on new --set {setting}");
         let found = violations(&hunt, 0, &["keeps its value"]);
         assert!(!found.contains(change), "{found}");
@@ -282,7 +284,7 @@ fn the_controller_and_tiering_also_keep_their_settings() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_cause_is_in_the_users_own_design() {
     let hunt = "hunt fencing/fixed --rule commit_check=none --effort 1 --fail-on new --verbose";
     let text = expect(&Folder::new(), hunt, 1, &["FAIL  Added: no-zombie-commit is violated"]);

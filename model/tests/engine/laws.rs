@@ -1,5 +1,9 @@
 //! Laws that hold for every model, release and fix. The random choices are seeded.
 
+mod assessments;
+mod pinned_hunts;
+mod reviews;
+
 use std::fs;
 
 use fencepost_bugs::KafkaRelease;
@@ -12,6 +16,7 @@ use fencepost_registry::shipped::Shipped;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
+use crate::seeded::play;
 
 /// Calls `test` for each model that has fixes, with the names of its variants and of the releases at which a bug starts or ends.
 fn for_each_model(mut test: impl FnMut(&Family<'_>, &[String], &[&'static Bug])) {
@@ -36,10 +41,11 @@ fn with(family: &Family<'_>, start: &Design, fixes: &[&Bug], state: &str) -> Des
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_fix_moves_a_design_only_in_its_own_direction_and_its_own_keys() {
     for_each_model(|family, names, fixes| {
-        for (name, fix) in names.iter().flat_map(|name| fixes.iter().map(move |fix| (name, *fix))) {
+        let pairs: Vec<_> = names.iter().flat_map(|name| fixes.iter().map(move |fix| (name, *fix))).collect();
+        play(10, |draw| {
+            let (name, fix) = *draw.item(&pairs);
             let (start, label) = (family.design(name).expect("a design"), format!("{} in {name}", fix.name));
             let [applied, undone] = ["applied", "undone"].map(|state| with(family, &start, &[fix], state));
             assert!(applied.has(fix) && !undone.has(fix), "{label}");
@@ -59,22 +65,21 @@ fn a_fix_moves_a_design_only_in_its_own_direction_and_its_own_keys() {
                     "{label}"
                 );
             }
-        }
+        });
     });
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn the_order_of_fixes_in_one_direction_does_not_matter() {
     for_each_model(|family, names, fixes| {
-        for seed in 0..100 {
-            let mut random = Random::new(seed, 0);
+        play(5, |draw| {
+            let mut random = draw.random();
             let start = family.design(random.pick(names).as_str()).expect("a design");
             let (mut chosen, state) = ([(); 5].map(|()| *random.pick(fixes)), *random.pick(&["applied", "undone"]));
             let first = with(family, &start, &chosen, state);
             chosen.sort_by_cached_key(|_| random.choose(100));
-            assert_eq!(with(family, &start, &chosen, state), first, "seed {seed}");
-        }
+            assert_eq!(with(family, &start, &chosen, state), first);
+        });
     });
 }
 

@@ -50,6 +50,7 @@ mod route;
 mod saved;
 mod scenario;
 mod scope;
+mod seeded;
 mod settings_files;
 mod show;
 mod sizes;

@@ -39,7 +39,7 @@ impl Folder {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_help_example_runs() {
     let mut count = 0;
     let program = testing::command();

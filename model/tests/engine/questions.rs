@@ -198,7 +198,7 @@ fn a_flag_that_has_no_effect_or_a_further_one_is_reported() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_kips_table_in_other_bounds_names_what_fails_and_what_tests_nothing() {
     let parts =
         ["only other properties fail: delete-retention-honoured", "TESTED by compaction/segment-mtime/rounds-recur"];

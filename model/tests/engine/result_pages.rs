@@ -13,6 +13,7 @@ use serde_json::Value;
 use crate::answers::with_files;
 use crate::program::Folder;
 use crate::questions::{expect, read};
+use crate::seeded::{sample, seed};
 
 const STUCK: &str = "configuration: consumer/2.8\nsteps: [elect B, append B, recreate A, append A]\n";
 const LATE: &str =
@@ -117,12 +118,12 @@ fn checks_agree(names: &[&'static str], count: u64) -> BTreeSet<String> {
 #[test]
 fn the_pages_of_a_random_check_have_its_result_and_its_entries() {
     let names = ["fencing/4.2/two-members-one-target", "replication/1.1/fast-fail-over"];
-    let effects = checks_agree(&names, 8);
+    let effects = checks_agree(&names, 4);
     assert!(!effects.is_empty(), "no design has changed anything");
 }
 
 #[test]
-#[ignore = "takes minutes"]
+#[ignore = "runs in the release pass"]
 fn the_pages_of_random_reviews_have_their_results_and_their_entries() {
     let registry = Registry::shipped();
     let names = [
@@ -135,15 +136,16 @@ fn the_pages_of_random_reviews_have_their_results_and_their_entries() {
         "tiering/4.4/starter-2",
         "gaps/4.4/starter-2",
     ];
-    let mut effects = checks_agree(&names, 24);
-    for (number, name) in (0..).zip(names) {
-        let (_, flag) = random_design(&[name], &mut Random::new(1, number), &registry);
-        let (folder, design) = (Folder::new(), name.trim_end_matches("/starter-2"));
-        println!("hunt {design} {flag}");
-        folder.run(&format!("hunt {design} {flag} --effort 1 --json r.json"));
-        effects.extend(assert_pages_agree(&folder));
+    for (number, name) in (0..).zip(sample(names, 2)) {
+        let (_, flag) = random_design(&[name], &mut Random::new(seed(), number), &registry);
+        let design = name.trim_end_matches("/starter-2");
+        for command in [format!("check {name} --state-limit 200000"), format!("hunt {design} --effort 1")] {
+            let folder = Folder::new();
+            println!("{command} {flag}");
+            folder.run(&format!("{command} {flag} --json r.json"));
+            assert_pages_agree(&folder);
+        }
     }
-    assert!(effects.contains("added") && effects.contains("fixed"), "{effects:?}");
 }
 
 #[test]

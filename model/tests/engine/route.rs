@@ -141,7 +141,7 @@ fn the_overview_claims_nothing_that_the_run_has_not_shown() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_overview_fits_one_screen() {
     let text = expect(&Folder::new(), "check --format summary 2>/dev/null", 0, &["logs diverge"]);
     assert!(text.lines().count() <= 30 && text.lines().all(|line| line.len() <= 100), "{text}");
@@ -186,7 +186,7 @@ fn a_kip_starts_with_its_answer_and_fits_one_screen() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_other_kips_fit_one_screen() {
     assert_fits_one_screen("KIP-101", "follower-log-is-prefix FAIL, 9 steps PASS PASS");
     assert_fits_one_screen("KIP-279", "logs-match-by-epoch FAIL, 12 steps PASS PASS");
@@ -195,7 +195,7 @@ fn the_other_kips_fit_one_screen() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_alternatives_show_what_each_costs_or_gains() {
     let text = words(&expect(&Folder::new(), "check KIP-320 KIP-534 KIP-1251 --alternatives --verbose", 0, &[]));
     for row in [

@@ -156,7 +156,7 @@ fn a_hunt_whose_time_is_over_checks_no_file_and_replaces_none() {
     let checked = read(&folder, "s/replaced-record.yaml");
     assert!(checked.contains("and passes with"), "{checked}");
     // The search cannot spend this effort, so it leaves no time.
-    let hunt = "hunt consumer/kafka-4.4 --effort 1000 --time-limit 5 --threads 1 --save s";
+    let hunt = "hunt consumer/kafka-4.4 --effort 1000 --time-limit 3 --threads 1 --save s";
     let text = expect(&folder, hunt, 4, &["Kept s/replaced-record.yaml", "cut short (time limit)"]);
     assert_eq!(read(&folder, "s/replaced-record.yaml"), checked, "{text}");
 }

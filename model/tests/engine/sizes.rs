@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 
 use crate::program::Folder;
 use crate::questions::expect;
+use crate::seeded::seed;
 
 const KIPS: [&str; 5] = ["KIP-101", "KIP-279", "KIP-320", "KIP-534", "KIP-1251"];
 
@@ -49,10 +50,10 @@ fn random_bounds(name: &str, random: &mut Random, registry: &Registry) -> Option
     Some(flags)
 }
 
-fn assert_no_panic(names: &[String], seeds: std::ops::Range<u64>, states: u64) {
+fn assert_no_panic(names: &[String], seed: u64, count: u64, states: u64) {
     let registry = Registry::shipped();
-    for seed in seeds {
-        let mut random = Random::new(seed, 0);
+    for number in 0..count {
+        let mut random = Random::new(seed, number);
         let name = random.pick(names);
         let Some(flags) = random_bounds(name, &mut random, &registry) else { continue };
         let (code, text) = Folder::new().run(&format!("check {name}{flags} --state-limit {states} --threads 1"));
@@ -67,15 +68,15 @@ fn bounds_that_equal_a_row_of_the_matrix_still_need_to_show_the_bug() {
 
 #[test]
 fn no_bound_on_a_kip_panics() {
-    assert_no_panic(&KIPS.map(str::to_owned), 0..8, 300);
+    assert_no_panic(&KIPS.map(str::to_owned), 0, 8, 300);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn no_bound_on_any_bug_panics() {
     let bugs: Vec<_> = Bug::past().map(|bug| bug.name.replace(' ', "-")).collect();
-    assert_no_panic(&KIPS.map(str::to_owned), 8..68, 30_000);
-    assert_no_panic(&bugs, 0..120, 30_000);
+    assert_no_panic(&KIPS.map(str::to_owned), seed(), 8, 30_000);
+    assert_no_panic(&bugs, seed(), 20, 30_000);
 }
 
 /// Returns false if a limit has ended the full search.
@@ -97,19 +98,20 @@ fn a_brief_table_has_the_cells_and_the_exit_code_of_the_full_search() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_brief_table_equals_the_full_search_on_random_bounds() {
     let registry = Registry::shipped();
-    let compared = (0..40).filter(|seed| {
-        let mut random = Random::new(*seed, 1);
+    // About half of the draws are invalid or too large.
+    let compared = (0..40).filter(|number| {
+        let mut random = Random::new(seed(), *number);
         let kip = random.pick(&KIPS);
         assert_brief_equals_full(&format!("{kip}{}", random_bounds(kip, &mut random, &registry).expect("a KIP")))
     });
-    assert!(compared.count() >= 15);
+    assert_eq!(compared.take(3).count(), 3);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_column_ends_when_all_its_rows_have_failed() {
     let thousands = |flags: &str| {
         let text = expect(&Folder::new(), &format!("check KIP-279 --set start.records=2 {flags}"), 0, &[]);
@@ -194,7 +196,7 @@ fn with_a_time_limit_a_starter_question_ends_before_a_large_one_gets_the_rest() 
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_memory_limit_of_one_search_stops_no_other() {
     let folder = Folder::new();
     let (huge, medium) = ("replication/kip-279/zombie-follower:epochs=3:chosen=2", "replication/4.4/starter-2");

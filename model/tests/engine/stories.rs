@@ -14,7 +14,7 @@ fn with_file(text: &str) -> Folder {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_stories_of_the_kips_have_their_pinned_results_and_are_built_in() {
     let (folder, stories) = (Folder::new(), concat!(env!("CARGO_MANIFEST_DIR"), "/stories"));
     expect(&folder, &format!("check '{stories}' --state-limit 2000"), 0, &["kip-101.yaml", "kip-1251-fixed.yaml"]);

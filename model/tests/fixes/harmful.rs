@@ -1,20 +1,52 @@
 //! The rules that do harm, and planted bugs. The comparison must find each of them.
 
 use fencepost_bugs::{Bug, Cost};
-use fencepost_engine::comparison::Harmful;
+use fencepost_engine::comparison::{Harmful, Scope};
+use fencepost_engine::limits::Limits;
 
 use crate::rules::{patch_rule, rules_of};
-use crate::{compared, comparison, graph};
+use crate::{REGISTRY, compared, comparison, graph};
 
-/// Each configuration with its change and the start of the expected harm: the costs of our rules, and the planted bugs.
-fn entries() -> Vec<[String; 3]> {
-    let costs = Cost::all().iter().filter_map(|cost| {
-        Some([format!("{}/latest/{}", cost.model, cost.bounds.as_ref()?), cost.rule.clone(), cost.harm.clone()?])
-    });
-    let text = std::fs::read_to_string("tests/fixes/harmful.txt").expect("the list exists");
+/// The lines of a list in this folder, each split into `N` fields.
+fn rows<const N: usize>(text: &str) -> impl Iterator<Item = [&str; N]> {
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let fields = |line: &str| line.splitn(3, ' ').map(str::to_owned).collect::<Vec<_>>().try_into();
-    costs.chain(lines.map(|line| fields(line).expect("three fields"))).collect()
+    lines.map(|line| line.splitn(N, ' ').collect::<Vec<_>>().try_into().expect("all fields"))
+}
+
+/// The harms that only `changed` has after the events of its path.
+fn harms_along(baseline: &str, changed: &str, path: &str) -> Vec<Harmful> {
+    let [before, after] = [baseline, changed].map(|name| REGISTRY.resolve(name).expect("a configuration"));
+    let Ok(script) = after.stored_script(&path.parse().expect("a path")) else { return Vec::new() };
+    let limits = Limits::default();
+    let scope = Scope { along: Some(&script), ..Scope::whole(&limits) };
+    let [before, after] = [before, after].map(|instance| instance.graph(&scope).expect("there is no limit"));
+    comparison(baseline, &before, &after).harms
+}
+
+/// If a path is missing or stale, the test searches the cost's bounds, and prints the line to store.
+#[test]
+fn each_cost_has_a_stored_path_that_does_its_harm() {
+    let mut unused: Vec<_> = rows(include_str!("paths.txt")).collect();
+    let mut problems = Vec::new();
+    for cost in Cost::all() {
+        let (Some(bounds), Some(harm)) = (&cost.bounds, &cost.harm) else { continue };
+        let baseline = format!("{}/latest/{bounds}", cost.model);
+        let change = format!(":rule.{}", cost.rule);
+        let changed = format!("{baseline}{change}");
+        let is_listed = |found: &Harmful| found.to_string().starts_with(harm);
+        let stored = unused
+            .iter()
+            .position(|[name, path]| *name == changed && harms_along(&baseline, name, path).iter().any(is_listed));
+        if let Some(index) = stored {
+            unused.remove(index);
+        } else if let Some(found) = compared(&baseline, &change).into_iter().find(is_listed) {
+            problems.push(format!("add to paths.txt: {changed} {}", found.path));
+        } else {
+            problems.push(format!("{changed} lacks the harm `{harm}`"));
+        }
+    }
+    problems.extend(unused.iter().map(|[name, path]| format!("remove from paths.txt: {name} {path}")));
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 
 /// True for a rule that no patch and no fixed variant may have.
@@ -30,21 +62,20 @@ pub(crate) fn is_recorded(model: &str, rule: &str, harmful: &Harmful) -> bool {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn each_listed_change_does_its_harm() {
     let mut missed = Vec::new();
-    for [name, change, expected] in entries() {
+    for [name, change, expected] in rows(include_str!("harmful.txt")) {
         let result = match change.strip_prefix('+') {
             Some(mutant) => {
                 let (design, bounds) = name.rsplit_once('/').expect("a configuration");
-                comparison(&name, &graph(&name), &graph(&format!("{design}+{mutant}/{bounds}"))).harms
+                comparison(name, &graph(name), &graph(&format!("{design}+{mutant}/{bounds}"))).harms
             }
-            None => compared(&name, &format!(":rule.{change}")),
+            None => compared(name, &format!(":rule.{change}")),
         };
         let mut found: Vec<_> = result.iter().map(ToString::to_string).collect();
         found.extend(result.is_empty().then(|| "is harmless".to_owned()));
         println!("{name} {change} {found:#?}");
-        if !found.iter().any(|harm| harm.starts_with(&expected)) {
+        if !found.iter().any(|harm| harm.starts_with(expected)) {
             missed.push(format!("{name} with {change}: {}", found.join("\n  ")));
         }
     }

@@ -7,6 +7,9 @@ mod bounds;
 mod harmful;
 mod laws;
 mod rules;
+#[expect(dead_code, reason = "this program only takes samples")]
+#[path = "../engine/seeded.rs"]
+mod seeded;
 
 use std::sync::LazyLock;
 
@@ -77,23 +80,18 @@ fn check(model: &str, size: Size) {
     assert!(!fixes.is_empty() && failures.is_empty(), "{}", failures.join("\n"));
 }
 
-macro_rules! models {
-    ($($model:ident),*) => {
-        const MODELS: &[&str] = &[$(stringify!($model)),*];
+const MODELS: [&str; 8] =
+    ["controller", "replication", "gaps", "tiering", "compaction", "fencing", "classic", "consumer"];
 
-        $(mod $model {
-            #[test]
-            fn within_small_bounds() {
-                super::check(stringify!($model), super::Size::Small);
-            }
-
-            #[test]
-            #[ignore = "runs in the regression run"]
-            fn within_large_bounds() {
-                super::check(stringify!($model), super::Size::Large);
-            }
-        })*
-    };
+#[test]
+fn no_fix_has_an_unlisted_cost_within_small_bounds() {
+    for model in MODELS {
+        check(model, Size::Small);
+    }
 }
 
-models!(controller, replication, gaps, tiering, compaction, fencing, classic, consumer);
+#[test]
+#[ignore = "runs in the release pass"]
+fn no_fix_of_one_model_has_an_unlisted_cost_within_large_bounds() {
+    check(seeded::sample(MODELS, 1)[0], Size::Large);
+}

@@ -20,6 +20,9 @@ mod registry;
 mod replication_bounds;
 mod replication_moves;
 mod replication_tables;
+#[expect(dead_code, reason = "this program only takes samples")]
+#[path = "../engine/seeded.rs"]
+mod seeded;
 mod shortcuts;
 mod states;
 mod tla_parity;

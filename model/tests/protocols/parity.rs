@@ -63,7 +63,7 @@ fn fencing_is_the_same_under_both_models() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn compaction_is_the_same_under_both_models() {
     use compaction::bounds::{Bounds, Grain, Isolation};
     let new = |bounds| crate::models::compaction("kafka-4.4", bounds);

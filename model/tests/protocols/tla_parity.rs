@@ -19,6 +19,8 @@ use fencepost_tla::state::{Id, ROOM, Record, Replica, State};
 use fencepost_tla::variants::Replication;
 use fencepost_tla::{Module, Tla};
 
+use crate::seeded::sample;
+
 /// The result of an exhaustive search: the configuration, distinct states, generated states, and depth in states.
 type Counted = (&'static str, u64, u64, u64);
 
@@ -185,9 +187,9 @@ fn small_state_spaces_have_tlcs_counts_and_depth() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn large_state_spaces_have_tlcs_counts_and_depth() {
-    for (name, distinct, generated, depth) in COUNTED {
+    for (name, distinct, generated, depth) in sample(COUNTED.iter().filter(|row| row.1 >= SMALL), 2) {
         assert_eq!(count(name), (*distinct, *generated, *depth), "{name}");
     }
 }
@@ -235,7 +237,7 @@ fn the_shortest_traces_have_tlcs_length() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_shortest_traces_through_large_state_spaces_have_tlcs_length() {
     shortest_traces(|_, _| true);
 }

@@ -6,7 +6,7 @@ use fencepost_model::testing::cause::{Cause, Diagnoser, Repair};
 use fencepost_model::testing::compare::{Compared, Doubt, Effect, Presence};
 use fencepost_model::testing::embedded::{Model, records};
 use fencepost_model::testing::hunt::report::{self, command, description, endless_steps, stall, title};
-use fencepost_model::testing::hunt::{Covered, Entry, Hunt, HuntResult, HuntVerdict, Label, conclusion};
+use fencepost_model::testing::hunt::{Covered, Entry, Hunt, HuntResult, HuntVerdict, Label, Options, conclusion};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 
@@ -41,15 +41,16 @@ fn the_command_of_a_cause_has_its_path_unless_that_is_the_shortest() {
     }
 }
 
-fn hunted(name: &str) -> HuntResult {
+fn hunted(name: &str, until: Option<&str>) -> HuntResult {
     let registry = Registry::shipped();
-    let hunt = Hunt::new(&registry, Question::parse(name).expect("a name"), with_effort(1));
+    let options = Options { until: until.map(str::to_owned), ..with_effort(1) };
+    let hunt = Hunt::new(&registry, Question::parse(name).expect("a name"), options);
     hunt.expect("a design").run(Label::of(name), &mut |_, _| {})
 }
 
 #[test]
 fn what_is_undecided_is_not_green_but_hides_no_added_harm() {
-    let mut outcomes = vec![hunted("gaps/kafka-4.4/general:rule.checkpoints_log_start=true")];
+    let mut outcomes = vec![hunted("gaps/kafka-4.4/general:rule.checkpoints_log_start=true", None)];
     assert_eq!(conclusion(&outcomes).exit_code(), 0);
 
     let covered = outcomes[0].coverage.equal_events.replace(Covered::default());
@@ -64,6 +65,6 @@ fn what_is_undecided_is_not_green_but_hides_no_added_harm() {
     assert!(report::text(&outcomes[0], false).contains("ERROR Undecided: "));
     assert!(!report::result(&outcomes).contains("no added harm found"));
 
-    outcomes.push(hunted("gaps/fixed/general:rule.checkpoints_log_start=false"));
+    outcomes.push(hunted("gaps/fixed/general:rule.checkpoints_log_start=false", Some("new")));
     assert_eq!(conclusion(&outcomes).exit_code(), 1);
 }

@@ -1,7 +1,6 @@
 //! Tests of the checker's rules on values, through its module `testing`. Inline tests would compile the library twice.
 
 mod advice;
-mod assessments;
 mod bugs;
 mod causes;
 mod clusters;
@@ -13,8 +12,6 @@ mod ladder;
 mod losses;
 mod plans;
 mod records;
-mod refutation;
-mod review_laws;
 mod route;
 mod stored_paths;
 mod stories;
@@ -24,6 +21,6 @@ use std::time::Duration;
 
 use fencepost_model::testing::hunt::Options;
 
-fn with_effort(seconds: u64) -> Options {
+pub(crate) fn with_effort(seconds: u64) -> Options {
     Options { threads: 1, effort: Some(Duration::from_secs(seconds)), replays_stored: true, ..Options::default() }
 }

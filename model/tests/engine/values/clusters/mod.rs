@@ -111,6 +111,8 @@ fn example(dice: &mut Dice<'_>) -> (Cluster, Vec<[&'static str; 3]>, Vec<String>
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(48))]
+
     #[test]
     fn no_subset_of_the_outputs_hides_a_bug_or_a_loss(bytes in prop::collection::vec(any::<u8>(), 200)) {
         let dice = &mut Dice(bytes.iter());

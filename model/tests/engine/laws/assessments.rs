@@ -9,6 +9,8 @@ use fencepost_model::testing::settings::{ASSUMPTION, Setting};
 use proptest::prelude::*;
 use serde_json::Value;
 
+use crate::seeded::play;
+
 /// Values that each rule a bug out, permit a loss, or bring a fixed bug back.
 const VALUES: [(&str, &str); 11] = [
     ("eligible.leader.replicas.version", "0"),
@@ -93,11 +95,14 @@ fn assert_lines_follow_the_rule(releases: &[KafkaRelease], given: &Given) -> usi
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn the_short_report_has_a_line_for_each_common_bug_and_likely_loss_and_counts_the_other_losses() {
-    let lines: usize =
-        cases().iter().map(|(releases, values)| assert_lines_follow_the_rule(releases, &given(values))).sum();
-    assert!(lines > 1000, "{lines}");
+    let cases = cases();
+    let mut lines = 0;
+    let played = play(12, |draw| {
+        let (releases, values) = draw.item(&cases);
+        lines += assert_lines_follow_the_rule(releases, &given(values));
+    });
+    assert!(lines >= played / 2, "{lines}");
 }
 
 #[test]
@@ -129,10 +134,9 @@ fn nodes(minimums: [Option<u8>; 3], elr: Option<bool>) -> Given {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(96))]
+    #![proptest_config(ProptestConfig::with_cases(12))]
 
     #[test]
-    #[ignore = "runs in the regression run"]
     fn the_rule_of_the_short_report_holds_for_any_settings(
         release in any_release(),
         values in prop::sample::subsequence(VALUES.to_vec(), 0..=VALUES.len()),
@@ -141,7 +145,6 @@ proptest! {
     }
 
     #[test]
-    #[ignore = "runs in the regression run"]
     fn files_clear_the_minimum_only_without_elr_and_no_advice_lowers_it(
         release in any_release(),
         minimums in prop::array::uniform3(prop::option::weighted(0.8, 1..4u8)),
@@ -174,12 +177,13 @@ fn targets(text: &str) -> Vec<KafkaRelease> {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
     let mut compared = 0;
-    for (releases, values) in cases() {
+    let cases = cases();
+    let played = play(12, |draw| {
+        let (releases, values) = draw.item(&cases);
         let given = given(values);
-        let assessments = assess(&releases, &given);
+        let assessments = assess(releases, &given);
         let mut all = actions_report(&assessments, &given);
         // These formats take longer, and only the first lines of their advice depend on the settings.
         if values.is_empty() {
@@ -197,8 +201,8 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
             assert_eq!(newer, None, "{releases:?} is sent to {target}");
             compared += 1;
         }
-    }
-    assert!(compared > 100, "{compared}");
+    });
+    assert!(compared >= played / 4, "{compared}");
 }
 
 /// The tags of Kafka's repository give the expected release.

@@ -2,7 +2,8 @@
 //!
 //! A violation refutes a claim if the bug's own fix removes it. The bug's `needs` play no part, because they restate the claim.
 
-use super::with_effort;
+use crate::seeded::play;
+use crate::values::with_effort;
 use fencepost_bugs::{Bug, Status};
 use fencepost_engine::keys::{is_on, text};
 use fencepost_model::testing::bugs::{checked_on, claims_of, lines};
@@ -43,8 +44,7 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
     Some(pins.join(":"))
 }
 
-fn hunt(registry: &Registry, name: &str, seed: u64) -> Vec<Entry> {
-    let options = Options { seed, ..with_effort(EFFORT) };
+fn hunt(registry: &Registry, name: &str, options: Options) -> Vec<Entry> {
     let hunt = Question::parse(name).and_then(|question| Hunt::new(registry, question, options));
     let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(Label::of(name), &mut |_, _| {});
     assert!(outcome.cut.is_none() && outcome.seconds > 0.0, "the hunt of {name} did not finish");
@@ -69,41 +69,55 @@ fn shows(entry: &Entry, bug: &'static Bug) -> bool {
     named == Some(bug.name) || is_fixed_by_it
 }
 
-/// Returns the number of claims that a model can express, and the refuted ones with their configurations.
-fn refuted(claims: impl Iterator<Item = (&'static Bug, &'static str)>, seed: u64) -> (usize, Vec<String>) {
-    let registry = Registry::shipped();
-    let (checker, mut hunts) = (checker(&registry), HashMap::new());
-    let (mut tried, mut refuted) = (0, Vec::new());
-    for (bug, condition) in claims {
-        let case = lines().into_iter().rev().find_map(|line| checker.case(bug, line));
-        let Some(name) = case.and_then(|case| pinned(&case, condition)) else { continue };
-        let entries = hunts.entry(name).or_insert_with_key(|name| hunt(&registry, name, seed));
-        tried += 1;
-        refuted.extend(entries.iter().find(|entry| shows(entry, bug)).map(|Entry { case, .. }| {
-            format!("{} although {condition}: {} in {}", bug.name, case.property_id(), case.config.instance.name())
-        }));
+/// The name of the design in which a hunt must not find the bug, or `None` if its model cannot express the condition.
+fn design_of(registry: &Registry, bug: &'static Bug, condition: &str) -> Option<String> {
+    let checker = checker(registry);
+    let case = lines().into_iter().rev().find_map(|line| checker.case(bug, line))?;
+    pinned(&case, condition)
+}
+
+/// The printed claims that a model has a key for.
+fn claims() -> Vec<(&'static Bug, &'static str)> {
+    let mut all = Vec::new();
+    for bug in Bug::all() {
+        for (condition, effect) in claims_of(bug) {
+            let is_printed = effect == Effect::RulesOut && !checked_on(bug, condition, effect).is_empty();
+            if is_printed && bounds(bug.protocol, condition).is_some() {
+                all.push((bug, condition));
+            }
+        }
     }
-    (tried, refuted)
+    all
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
-    let printed = Bug::all().flat_map(|bug| {
-        let is_printed = move |&(condition, effect): &_| {
-            effect == Effect::RulesOut && !checked_on(bug, condition, effect).is_empty()
-        };
-        claims_of(bug).into_iter().filter(is_printed).map(move |(condition, _)| (bug, condition))
+    let registry = Registry::shipped();
+    let claims = claims();
+    assert!(claims.len() > 50, "{}", claims.len());
+    println!("{} claims", claims.len());
+    // Many claims have the same design. Each round through the claims has its own seed.
+    let mut hunts = HashMap::new();
+    let mut tried = 0;
+    let played = play(1, |draw| {
+        let (bug, condition) = *draw.item(&claims);
+        let Some(name) = design_of(&registry, bug, condition) else { return };
+        let seed = draw.seed.wrapping_add(draw.number / claims.len() as u64);
+        let options = Options { seed, ..with_effort(EFFORT) };
+        let entries = hunts.entry((name, seed)).or_insert_with_key(|(name, _)| hunt(&registry, name, options));
+        if let Some(Entry { case, .. }) = entries.iter().find(|entry| shows(entry, bug)) {
+            panic!("{} although {condition}: {} in {}", bug.name, case.property_id(), case.config.instance.name());
+        }
+        tried += 1;
     });
-    let seed = std::env::var("SEED").map_or(0, |seed| seed.parse().expect("SEED is a number"));
-    let (tried, refuted) = refuted(printed, seed);
-    println!("{tried} claims, seed {seed}");
-    assert!(refuted.is_empty() && tried > 50, "{refuted:#?}");
+    assert!(tried >= played / 2, "only {tried} claims had a counterexample to start from");
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_hunt_refutes_a_claim_that_holds_in_the_bugs_own_bounds() {
+    let registry = Registry::shipped();
     let bug = Bug::named("epoch-of-an-emptied-marker").expect("a finding");
-    assert_eq!(refuted([(bug, "transaction.version is 1")].into_iter(), 0).1.len(), 1);
+    let name = design_of(&registry, bug, "transaction.version is 1").expect("the model has that setting");
+    let options = Options { until: Some(bug.name.to_owned()), ..with_effort(EFFORT) };
+    assert!(hunt(&registry, &name, options).iter().any(|entry| shows(entry, bug)));
 }

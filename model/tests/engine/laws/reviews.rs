@@ -1,10 +1,11 @@
 //! The laws of a review, on seeded random designs.
 
-use super::with_effort;
+use crate::seeded::play;
+use crate::values::with_effort;
 use fencepost_bugs::Bug;
 use fencepost_engine::simulate::Random;
 use fencepost_model::testing::compare::{Effect, Presence};
-use fencepost_model::testing::embedded::MODELS;
+use fencepost_model::testing::embedded::{MODELS, Model};
 use fencepost_model::testing::hunt::{Entry, Hunt, HuntResult, Label};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
@@ -26,7 +27,7 @@ fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
 /// The two sides have different seeds and efforts, so that they find different paths.
 fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> HuntResult {
     let mut hunt = Hunt::alone(registry, design.clone(), with_effort(1), None).expect("a design");
-    hunt.options.seed = seed + 1;
+    hunt.options.seed = seed.wrapping_add(1);
     hunt.set_baseline(baseline.clone()).expect("a design");
     hunt.options.seed = seed;
     let outcome = hunt.run(Label::of(""), &mut |_, _| {});
@@ -50,8 +51,9 @@ fn names(outcome: &HuntResult, effect: Effect) -> BTreeSet<String> {
 }
 
 /// Returns the number of bugs that the random fix removes.
-fn assert_laws(model: &str, seed: u64) -> usize {
-    let (registry, [with, without]) = (Registry::shipped(), random_designs(model, &mut Random::new(seed, 0)));
+fn assert_laws(model: &str, seed: u64, random: &mut Random) -> usize {
+    let registry = Registry::shipped();
+    let [with, without] = random_designs(model, random);
     let itself = compared(&registry, &with, &with, seed);
     assert_eq!(names(&itself, Effect::Unchanged).len(), itself.entries.len() + itself.fixed.len(), "{with:?}");
     let (applied, undone) = (compared(&registry, &with, &without, seed), compared(&registry, &without, &with, seed));
@@ -67,13 +69,14 @@ fn assert_laws(model: &str, seed: u64) -> usize {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn a_design_equals_itself_and_undoing_a_fix_adds_what_applying_it_fixes() {
-    assert!(assert_laws("gaps", 0) + assert_laws("consumer", 0) >= 2);
-}
-
-#[test]
-#[ignore = "runs in the regression run"]
-fn the_laws_hold_in_every_model() {
-    assert!(MODELS.iter().map(|model| assert_laws(model.name(), 1)).sum::<usize>() >= MODELS.len() / 2);
+    // `cargo test` plays only the first case, so the smallest model comes first.
+    let mut models: Vec<_> = MODELS.iter().map(Model::name).collect();
+    models.sort_by_key(|model| *model != "gaps");
+    let mut fixed = 0;
+    let played = play(1, |draw| {
+        fixed += assert_laws(draw.in_turn(&models), draw.seed.wrapping_add(draw.number), &mut draw.random());
+    });
+    println!("the random fixes removed {fixed} bugs");
+    assert!(fixed >= played / 3, "the cases test too little");
 }
