@@ -1,4 +1,4 @@
-//! `hunt --against`, `--export` and what clients see differently. The long suite `patches` builds really patched programs.
+//! `hunt --against`, `--export` and what clients see differently. The experiment `patches` builds really patched programs.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
