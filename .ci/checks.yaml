@@ -275,11 +275,14 @@ laws:
 
 release:
   slow-tests:
-    guards: The tests that the README's command ignores pass, and so do the others with the release's seed.
+    guards: The tests that the README's command ignores pass, and so do the property-based tests with the release's seed.
     needs: [tests]
     lane: cargo
     budget: 350
-    run: PROPTEST_RNG_SEED=$LAW_SEED cargo test --release --workspace --no-fail-fast -- --include-ignored --skip the_failing_traces
+    run: |
+      export PROPTEST_RNG_SEED=$LAW_SEED
+      cargo test --release --workspace --no-fail-fast --tests -- --ignored --skip the_failing_traces
+      cargo test --release --workspace --no-fail-fast --test={client,coordinator,format,replica,storage}
   rustdoc:
     guards: The documentation of the Rust libraries has no warning.
     lane: cargo
@@ -350,9 +353,10 @@ release:
     lane: kafka
     budget: 200
     run: |
-      for version in $(basename -as .yaml $drivers/kafka/expect/kafka-*[0-9].yaml | cut -d- -f2 | grep -vx "$($drivers/newest-kafka)"); do
-        bash $drivers/kafka/replay "$version"
-        bash $drivers/kafka/replay-at "$version"
+      source $drivers/kafka/common.sh
+      for version in $(basename -as .yaml $drivers/kafka/expect/kafka-*[0-9].yaml | cut -d- -f2 | grep -vx "$default_version"); do
+        use_class_driver
+        conformance replay --target "$target" --step-timeout 60 --expect "$(expectation_list)"
       done
   stock-kafka:
     guards: One Kafka node with default settings passes by address, and KIP-1251 fails on a release without it.
