@@ -272,6 +272,20 @@ laws:
     budget: 15
     share: 60
     run: python3 .ci/checks/law_engines.py
+  pinned-hunts:
+    guards: No hunt finds a bug under a setting that is said to rule it out.
+    needs: [tests]
+    cases: 2
+    budget: 20
+    share: 90
+    run: cargo test --release --workspace --test engine laws::pinned_hunts::no_hunt -- --nocapture
+  reviews:
+    guards: A design equals itself, and undoing a fix adds what applying it fixes.
+    needs: [tests]
+    cases: 2
+    budget: 30
+    share: 60
+    run: cargo test --release --workspace --test engine laws::reviews:: -- --nocapture
 
 release:
   slow-tests:
