@@ -285,7 +285,7 @@ laws:
     cases: 2
     budget: 30
     share: 60
-    run: cargo test --release --workspace --test engine laws::reviews:: -- --nocapture
+    run: cargo test --release --workspace --test engine laws::reviews -- --nocapture
 
 release:
   slow-tests:
