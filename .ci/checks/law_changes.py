@@ -3,7 +3,7 @@
 regression  The CI job of docs/guide/ci.md fails if a past fix or one of ours is undone, or if a bug is planted.
 settings    It does so with three brokers, three members or a follower too.
 harmless    It passes an unchanged design, and Kafka with one of our fixes that has no listed cost.
-proposal    A review of a known change says what it fixes and adds; see `proposals.py`.
+proposal    A review of a known change says what it fixes and adds; see `known_changes.py`.
 mutant      A finding or a known limit explains a violation that a mutant adds only if Kafka has that bug too.
 matrix      If a row's bounds show a property that a mutant or a rule breaks and Kafka keeps, a hunt fails too.
 """
@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from functools import cache
 
 import designs
-import proposals
+import known_changes
 import regressions
 from designs import FIXED, KAFKA, Design, read, report
 from law import Case, Judged, play
@@ -66,14 +66,15 @@ def harmless(case: Case) -> Iterator[str]:
 
 
 @cache
-def known_proposals() -> list[proposals.Proposal]:
-    return [one for model in model_names() for kind in (proposals.rejected, proposals.ours) for one in kind(model)]
+def known_proposals() -> list[known_changes.Proposal]:
+    kinds = (known_changes.rejected, known_changes.ours)
+    return [one for model in model_names() for kind in kinds for one in kind(model)]
 
 
 def proposal(case: Case) -> Iterator[str]:
     chosen = case.among(known_proposals())
     command = " ".join(["hunt", chosen.design.name, *chosen.design.flags])
-    yield "\n".join(f"{command}: {problem}" for problem in proposals.problems(chosen))
+    yield "\n".join(f"{command}: {problem}" for problem in known_changes.problems(chosen))
 
 
 @cache
