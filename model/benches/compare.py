@@ -170,6 +170,8 @@ class Cost(NamedTuple):
     cpu: float
     wall: float
     megabytes: float
+    # The number of configurations for which a lean search has counted fewer states.
+    lean: float = 0
 
 
 def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
@@ -183,6 +185,7 @@ def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
     wall = time.monotonic() - start
     if process.returncode != exit_code or re.search(r"errors: [1-9]", text):
         sys.exit(f"{' '.join(command)} failed:\n{text[-2000:]}")
+    lean = 0
     if stored := re.search(r"(\d+) states, stored", text):
         states = int(stored[1])
     elif "--json=report.json" not in command:
@@ -190,7 +193,8 @@ def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
     else:
         verdicts = json.loads((folder / "report.json").read_text())["verdicts"]
         states = sum(verdict["unique"] for verdict in verdicts if verdict["property"] in ("all", "others"))
-    return Cost(states, usage.ru_utime + usage.ru_stime, wall, usage.ru_maxrss * 1024 / 1e6)
+        lean = sum(verdict.get("engine") == "lean" for verdict in verdicts)
+    return Cost(states, usage.ru_utime + usage.ru_stime, wall, usage.ru_maxrss * 1024 / 1e6, lean)
 
 
 def check(program: Path, *arguments: str, threads: int = 1) -> Command:
@@ -233,7 +237,7 @@ class Bench:
                 flush=True,
             )
             # An earlier build may have a model that was corrected since.
-            if cost.states != costs[0].states and name not in ("baseline", "lean"):
+            if cost.states != costs[0].states and name != "baseline" and not (cost.lean or costs[0].lean):
                 sys.exit(f"{name} found other states in {work}")
         return costs
 
@@ -349,8 +353,17 @@ class Bench:
             print(f"{name}: " + ", ".join(f"{contender} {seconds:.2f} s" for contender, seconds in times), flush=True)
 
     def threads(self) -> None:
-        program = self.options.program
-        self.compare(LARGE, {"one thread": check(program, LARGE), "two threads": check(program, LARGE, threads=2)})
+        """Two independent processes show how much of a second core the machine really gives."""
+        one = check(self.options.program, LARGE, "--engine=fencepost")
+        two = check(self.options.program, LARGE, "--engine=fencepost", threads=2)
+        control = ["sh", "-c", '(mkdir -p other && cd other && exec "$@") & "$@" && wait $!', "sh", *one]
+        costs = self.compare(LARGE, {"one thread": one, "two threads": two, "twice, side by side": control})
+        of_threads = costs[0].wall / costs[1].wall
+        of_processes = 2 * costs[0].wall / costs[2].wall
+        print(
+            f"Two threads are {of_threads:.2f} times as fast as one, and two processes {of_processes:.2f} times. "
+            f"The threads reach {of_threads / of_processes:.0%} of that control."
+        )
 
     def spin(self) -> None:
         shutil.copy(HERE / "kip320.pml", self.folder)
