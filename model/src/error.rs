@@ -2,10 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
+use fencepost_distributed::hosts::HostsError;
+use fencepost_distributed::meet::MeetError;
+use fencepost_distributed::team::TeamError;
 use fencepost_engine::assertion::FailedAssertion;
-use fencepost_engine::distributed::hosts::HostsError;
-use fencepost_engine::distributed::meet::MeetError;
-use fencepost_engine::distributed::team::TeamError;
 use fencepost_engine::limits::StopReason;
 use fencepost_fixtures::program::FileError;
 use fencepost_registry::config::QuestionError;

@@ -49,6 +49,10 @@ pub struct Row {
     /// The number of states generated, including duplicates and the initial state. Each random walk counts the initial
     /// state again.
     pub generated: u64,
+    /// The counts of the search that forgets data and omits wasted steps. If they are stored, a check without `--all` runs
+    /// that search instead of the full one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reduced: Option<Counts>,
     /// Maps each violated property to the number of steps in its shortest counterexample. No other property is
     /// violated.
     ///
@@ -58,6 +62,16 @@ pub struct Row {
     /// configuration must exercise each.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vacuous: Vec<String>,
+}
+
+/// The size of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Counts {
+    /// As [`Row::unique`].
+    pub unique: u64,
+    /// As [`Row::generated`].
+    pub generated: u64,
 }
 
 /// An error from reading or writing a matrix file.
@@ -118,7 +132,10 @@ impl Matrix {
         let is_new = later.len() == configurations.len();
         if (is_new || !self.rows.is_empty()) && !later.is_empty() {
             let rows = Self::embedded(protocol).rows.into_iter();
-            self.rows.extend(rows.filter(|row| later.contains(&row.configuration.as_str())));
+            let rows = rows.filter(|row| later.contains(&row.configuration.as_str()));
+            // A matrix without reduced counts gets the full search throughout.
+            let has_reduced = self.rows.iter().any(|row| row.reduced.is_some());
+            self.rows.extend(rows.map(|row| Row { reduced: row.reduced.filter(|_| has_reduced), ..row }));
         }
         self
     }

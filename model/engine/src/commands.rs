@@ -6,6 +6,7 @@
 use stateright::actor::Command;
 
 use crate::protocol::Protocol;
+use crate::world::timers_of;
 
 /// The last command of one handler for one timer.
 pub(crate) struct TimerCommand<T> {
@@ -34,8 +35,7 @@ pub(crate) fn note<P: Protocol>(
 /// Panics unless the protocol lists each timer that the actor `id` has just set, and none that it has cancelled.
 #[cold]
 pub(crate) fn require_timers<P: Protocol>(protocol: &P, actors: &P::Actors, id: u8, timers: &[TimerCommand<P::Timer>]) {
-    let mut listed = Vec::new();
-    protocol.timers(actors, id, &mut |timer| listed.push(timer));
+    let listed = timers_of(protocol, actors, id);
     for TimerCommand { timer, is_set } in timers {
         if *is_set != listed.contains(timer) {
             let mismatch = if *is_set {

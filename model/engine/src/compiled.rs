@@ -4,11 +4,11 @@
 //! these functions are optimised there, once. The registry compiles all other generic code without optimisation.
 
 use crate::assertion::FailedAssertion;
-use crate::distributed::expand::{Expand, Expander};
 use crate::effect::Pair;
 use crate::erased::ErasedWorld;
 use crate::events::{self, Events};
-use crate::fair::{self, Runs, Stall};
+use crate::expand::{Expand, Expander};
+use crate::fair::{self, Runs};
 use crate::flags::PropertyFlags;
 use crate::limits::{Limits, Observer, StopReason};
 use crate::path::{self, Indices, PathError, States};
@@ -22,7 +22,7 @@ use crate::script::{Script, Steering};
 use crate::simulate::{self, Random};
 use crate::state_space::StateSpace;
 use crate::swarm::{self, Choice, Sample};
-use crate::world::{ActionOf, World, WorldState};
+use crate::world::{ActionOf, World};
 use crate::{panic_search, survey, walks};
 
 /// A protocol's searches and walks. [`Self::new`] names the function behind each field.
@@ -47,8 +47,6 @@ pub struct Compiled<P: Catalogue> {
     pub random_path: fn(&P, u64, u64, usize) -> Indices,
     pub sample: fn(&World<P>, (&Indices, Choice), &mut Random, usize, PropertyFlags, &Limits) -> Sample,
     pub fair_runs: fn(&World<P>, &[Indices], &mut Random) -> Runs,
-    pub fair_steps: fn(&World<P>, &WorldState<P>) -> events::Steps<P>,
-    pub stall: fn(&World<P>, &WorldState<P>) -> Option<Stall>,
 
     pub walk: fn(&World<P>, &Indices) -> Result<States<P>, PathError>,
     pub script: fn(&World<P>, &Indices) -> Result<Script, PathError>,
@@ -77,8 +75,6 @@ impl<P: Catalogue> Compiled<P> {
             random_path: simulate::random_path,
             sample: swarm::sample,
             fair_runs: fair::sample,
-            fair_steps: fair::steps,
-            stall: fair::describe,
             walk: path::walk,
             script: Script::of,
             aligned: |world, actions| Repetition::aligned(world, actions),

@@ -90,7 +90,9 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn list(&self, state: &Opaque, actions: &mut Vec<Opaque>) {
-        self.each_action(state.get(), |action| actions.push(Opaque::new(action)));
+        let mut own = Vec::with_capacity(16);
+        self.actions(state.get(), &mut own);
+        actions.extend(own.into_iter().map(Opaque::new));
     }
 
     fn take(&self, state: &Opaque, action: &Opaque) -> Option<Opaque> {
@@ -134,6 +136,7 @@ impl ErasedWorld {
     }
 
     /// Serves Stateright's explorer, and blocks while it runs.
+    #[inline] // The caller's crate then compiles the server, without optimisation.
     pub fn serve(self, address: SocketAddr) {
         self.checker().serve(address);
     }

@@ -11,7 +11,7 @@ use super::events::Steps;
 use super::path::{Indices, walk};
 use super::protocol::Protocol;
 use super::simulate::Random;
-use super::world::{Action, ActionOf, World, WorldState};
+use super::world::{Action, ActionOf, World, WorldState, timers_of};
 
 /// Stands for the goals where the index of a property is expected. No search knows it.
 pub const PROPERTY: usize = 63;
@@ -34,8 +34,8 @@ fn run<P: Protocol>(world: &World<P>, start: &WorldState<P>, watch: Watcher<'_, 
     let Some(fair) = P::FAIRNESS else { return End::Undecided };
     let (model, mut state, mut last_unmet) = (&world.protocol, start.clone(), (0, ""));
     let routine = |state: &WorldState<P>, id| {
-        let mut timers = Vec::new();
-        model.timers(&state.actors, id, &mut |timer| timers.extend((fair.is_routine)(timer).then_some(timer)));
+        let mut timers = timers_of(model, &state.actors, id);
+        timers.retain(|timer| (fair.is_routine)(*timer));
         timers
     };
     let end = with_steps(model, |taken| {
@@ -81,7 +81,7 @@ pub(crate) fn stalls<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> bo
     matches!(run(world, start, &mut |_, _, _| {}), End::Unmet(_))
 }
 
-pub(crate) fn steps<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> Steps<P> {
+pub fn steps<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> Steps<P> {
     let mut steps = Vec::new();
     run(world, start, &mut |_, action, next| steps.push((action, next.clone())));
     steps
@@ -111,9 +111,14 @@ pub(crate) fn sample<P: Protocol>(world: &World<P>, walks: &[Indices], random: &
             }
         }
     }
+    Runs { decided, stalls: shortest_per_goal(stalls) }
+}
+
+#[inline(never)]
+fn shortest_per_goal(mut stalls: Vec<(&str, usize, Indices)>) -> Vec<Indices> {
     stalls.sort();
     stalls.dedup_by_key(|(goal, ..)| *goal);
-    Runs { decided, stalls: stalls.into_iter().map(|(.., path)| path).collect() }
+    stalls.into_iter().map(|(.., path)| path).collect()
 }
 
 /// A fair run that does not meet a goal.
@@ -126,7 +131,7 @@ pub struct Stall {
     pub last_state: String,
 }
 
-pub(crate) fn describe<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> Option<Stall> {
+pub fn describe<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> Option<Stall> {
     let (rounds, mut state, mut repeated) = (P::FAIRNESS?.rounds, start.clone(), IndexSet::new());
     let end = run(world, start, &mut |round, action, next| {
         if round + 2 * PERIOD > rounds {

@@ -46,7 +46,7 @@ pub mod drawing;
 
 // The searches.
 pub mod comparison;
-pub mod distributed;
+pub mod expand;
 pub mod fair;
 pub(crate) mod panic_search;
 pub mod parity;

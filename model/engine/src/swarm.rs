@@ -33,6 +33,17 @@ pub struct Sample {
     pub paths: Vec<Indices>,
 }
 
+impl Sample {
+    #[inline(never)]
+    fn add_violations(&mut self, properties: u64, path: &Indices) {
+        for property in ones(properties) {
+            if self.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
+                self.violations.insert(property, path.clone());
+            }
+        }
+    }
+}
+
 /// How a walk chooses its next action.
 #[derive(Clone, Copy)]
 pub enum Choice {
@@ -128,10 +139,8 @@ pub(crate) fn sample<P: Protocol>(
             wander(world, starts[kept].0.clone(), Indices(start.0[..=kept].to_vec()), |state, path, actions| {
                 let flags = PropertyFlags { applied: wanted.applied & !sample.applied, ..wanted }.of(world, state);
                 sample.applied |= flags.applied;
-                for property in ones(flags.failed) {
-                    if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
-                        sample.violations.insert(property, path.clone());
-                    }
+                if flags.failed != 0 {
+                    sample.add_violations(flags.failed, path);
                 }
                 let index = match choice {
                     Choice::Uniform => random.choose(actions.len()),

@@ -176,6 +176,7 @@ pub struct World<P: Protocol> {
 
 impl<P: Protocol> World<P> {
     /// Creates a model of `protocol` with an empty list of properties.
+    #[inline(never)]
     pub fn new(protocol: P) -> Self {
         Self { protocol, properties: Vec::new(), marks: true, control: Arc::default(), draw: |_, _| None }
     }
@@ -204,24 +205,9 @@ impl<P: Protocol> World<P> {
         self.protocol.properties().iter().filter(|claim| !(claim.holds)(self, state))
     }
 
+    #[inline(never)]
     pub fn initial(&self) -> WorldState<P> {
         self.init_states().remove(0)
-    }
-
-    /// Like [`Model::actions`], with a call per action.
-    #[inline]
-    pub(super) fn each_action(&self, state: &WorldState<P>, mut each: impl FnMut(ActionOf<P>)) {
-        if self.control.stop.load(Ordering::Relaxed) {
-            return;
-        }
-        if self.protocol.lossy() {
-            distinct(&state.network, |envelope| each(Action::Drop(envelope)));
-        }
-        distinct(&state.network, |envelope| each(Action::Deliver(envelope)));
-        let actors = self.protocol.actors().len();
-        for id in 0..u8::try_from(actors).unwrap_or(u8::MAX) {
-            self.protocol.timers(&state.actors, id, &mut |timer| each(Action::Timeout(id, timer)));
-        }
     }
 
     /// Like [`Model::next_state`], for a step that a property only supposes. Its events are not recorded.
@@ -229,7 +215,7 @@ impl<P: Protocol> World<P> {
         self.step(state, action, false)
     }
 
-    #[inline]
+    #[inline(never)]
     fn step(&self, state: &WorldState<P>, action: ActionOf<P>, happens: bool) -> Option<WorldState<P>> {
         let mut next = state.clone();
         if !next.consume(&action) {
@@ -356,6 +342,15 @@ impl<P: Protocol> WorldState<P> {
     }
 }
 
+/// The timers that are set at the actor `id`. The compiler copies all guards into each caller of [`Protocol::timers`], so
+/// the callers that do not run for every state share this one.
+#[inline(never)]
+pub(crate) fn timers_of<P: Protocol>(protocol: &P, actors: &P::Actors, id: u8) -> SmallVec<P::Timer, 8> {
+    let mut timers = SmallVec::new();
+    protocol.timers(actors, id, &mut |timer| timers.push(timer));
+    timers
+}
+
 /// Puts a message in flight.
 pub fn insert<M: Copy + Ord>(network: &mut Network<M>, envelope: Envelope<M>) {
     let at = network.partition_point(|other| *other <= envelope);
@@ -366,6 +361,7 @@ impl<P: Protocol> Model for World<P> {
     type State = WorldState<P>;
     type Action = ActionOf<P>;
 
+    #[inline(never)]
     fn init_states(&self) -> Vec<Self::State> {
         let mut network = Network::new();
         let mut states = Vec::new();
@@ -393,8 +389,18 @@ impl<P: Protocol> Model for World<P> {
         vec![WorldState { actors, network, violated: 0 }]
     }
 
+    #[inline(never)]
     fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>) {
-        self.each_action(state, |action| actions.push(action));
+        if self.control.stop.load(Ordering::Relaxed) {
+            return;
+        }
+        if self.protocol.lossy() {
+            distinct(&state.network, |envelope| actions.push(Action::Drop(envelope)));
+        }
+        distinct(&state.network, |envelope| actions.push(Action::Deliver(envelope)));
+        for id in 0..u8::try_from(self.protocol.actors().len()).unwrap_or(u8::MAX) {
+            self.protocol.timers(&state.actors, id, &mut |timer| actions.push(Action::Timeout(id, timer)));
+        }
     }
 
     fn next_state(&self, state: &Self::State, action: Self::Action) -> Option<Self::State> {

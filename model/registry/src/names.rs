@@ -5,7 +5,7 @@ use std::fmt;
 use fencepost_fixtures::program::pattern;
 use strsim::normalized_damerau_levenshtein;
 
-use fencepost_engine::distributed::fingerprint::Fingerprint;
+use fencepost_distributed::fingerprint::Fingerprint;
 
 /// The parts of `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`. A missing part is empty.
 #[derive(Clone, Copy)]

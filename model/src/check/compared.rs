@@ -15,6 +15,8 @@ use crate::story::Story;
 
 /// The limit of each further search. The two runs themselves have done the large ones.
 const MOST_STATES: u64 = 500_000;
+/// A fix is not expected to divide the number of states within some depth by more than this.
+const MOST_SHRINKING: u64 = 4;
 
 /// What a change does to the violations of both runs, by the ids of their properties.
 #[derive(Default)]
@@ -85,6 +87,13 @@ impl<'a> RunSide<'a> {
         self.run.paths().filter_map(with_cause).collect()
     }
 
+    /// True if the run's own violation of this property lies far beyond the limit of states. A search with a fix of its cause
+    /// must get at least as deep, so it could neither finish nor find the next one.
+    fn lies_beyond(&self, property: usize, limits: &Limits) -> bool {
+        let own = self.run.results.shortest.get(&property).filter(|own| own.path.is_some() && own.cut.is_none());
+        own.is_some_and(|own| limits.exceeded(own.progress.unique / MOST_SHRINKING).is_some())
+    }
+
     /// True if the run has searched every state for violations of the property with this id.
     fn has_decided(&self, id: &str) -> bool {
         let Some(rest) = &self.run.unviolated else { return false };
@@ -127,6 +136,7 @@ impl Side for RunSide<'_> {
         }
         match &self.run.job.own {
             Some(own) if own.story.is_some() => own.violation(&self.diagnoser, question, property, limits),
+            _ if self.lies_beyond(property, limits) => Err(StopReason::States),
             _ => self.diagnoser.decided(question, property, limits),
         }
     }

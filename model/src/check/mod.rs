@@ -6,6 +6,8 @@
 //! | [`schedule`] | runs the searches on this process's threads |
 //! | `look` | the short search that precedes the long ones |
 //! | `rows` | what a KIP's table needs from a search |
+//! | `stored` | replays the stored counterexamples in a table's column |
+//! | `reduced` | the counts of a row's reduced search, for `--bless` |
 //! | `memory` | returns a finished search's memory |
 //! | [`spread`] | runs each search across several workers |
 //! | `confirmation` | whether the runs have shown a named bug |
@@ -41,10 +43,12 @@ pub(crate) mod outcome;
 pub(crate) mod own;
 pub(crate) mod plan;
 pub(crate) mod progress;
+mod reduced;
 pub(crate) mod rows;
 pub(crate) mod schedule;
 pub(crate) mod scope;
 pub(crate) mod spread;
+mod stored;
 pub(crate) mod story;
 pub(crate) mod verdict;
 
@@ -53,7 +57,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use fencepost_engine::distributed::team::TeamError;
+use fencepost_distributed::team::TeamError;
 use fencepost_engine::limits::{Limits, peak_bytes};
 use fencepost_registry::{Entry, ModelInstance, Registry, UnknownName};
 
@@ -249,7 +253,7 @@ impl Checker<'_> {
         let items: Vec<_> = jobs.iter().map(|job| item(job)).collect();
         let short = look::options(options).filter(|_| jobs.len() + stories.len() > 1);
         let looks: Vec<_> = stories.iter().map(|job| Some(story::execute(job, &item(job), short.as_ref()?))).collect();
-        let method = Method { engine: self.engine, columns };
+        let method = Method { engine: self.engine, columns, registry: Some(self.registry) };
         let ((results, deciders), places) = match &options.spread {
             Some(spread) => {
                 let (exhaustive, sampled) =

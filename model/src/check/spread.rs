@@ -6,10 +6,10 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use fencepost_engine::distributed::fingerprint::{Fingerprint, Width};
-use fencepost_engine::distributed::meet::Common;
-use fencepost_engine::distributed::settle::Explored;
-use fencepost_engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
+use fencepost_distributed::fingerprint::{Fingerprint, Width};
+use fencepost_distributed::meet::Common;
+use fencepost_distributed::settle::Explored;
+use fencepost_distributed::team::{Done, Shown, Task, Team, TeamError, run};
 use fencepost_engine::limits::{Progress, StopReason};
 use fencepost_engine::runs::{Cost, Counted, Shortest};
 

@@ -242,6 +242,7 @@ pub(super) fn row(run: &Run) -> Row {
         simulated: run.instance.walks(),
         unique: counted.progress.unique,
         generated: counted.progress.generated,
+        reduced: run.results.reduced,
         fails: run.paths().map(|(_, id, path)| (id.to_owned(), path.steps() as u64)).collect(),
         vacuous: vacuous.map(|(_, property)| property.id.to_owned()).collect(),
     }
@@ -298,21 +299,23 @@ impl Dead {
                 tell(format!("no configuration exercises {id}"), false);
             }
         }
-        let mut compare = |what: &str, expected: &[String], found: Vec<String>| {
+        // A reduced search gets further within the same number of states, so it can reach more labels.
+        let is_reduced = of_protocol.clone().any(|run| run.decider == Decider::Forgetting);
+        let mut compare = |what: &str, expected: &[String], found: Vec<String>, allows_more: bool| {
             let expected: BTreeSet<&String> = expected.iter().collect();
             let found: BTreeSet<&String> = found.iter().collect();
             for name in found.difference(&expected) {
                 tell(format!("the default run no longer reaches the {what} `{name}`"), true);
             }
-            for name in expected.difference(&found) {
+            for name in expected.difference(&found).filter(|_| !allows_more) {
                 tell(
                     format!("the default run reaches the {what} `{name}`, but the matrix says that it does not"),
                     true,
                 );
             }
         };
-        compare("label", &matrix.labels_beyond_smoke, unmet_labels(of_protocol.clone(), false));
-        compare("situation of", &matrix.antecedents_beyond_smoke, unmet_antecedents(of_protocol, false));
+        compare("label", &matrix.labels_beyond_smoke, unmet_labels(of_protocol.clone(), false), is_reduced);
+        compare("situation of", &matrix.antecedents_beyond_smoke, unmet_antecedents(of_protocol, false), false);
         dead
     }
 }

@@ -7,9 +7,9 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
-use fencepost_engine::distributed::fingerprint::Width;
-use fencepost_engine::distributed::hosts;
-use fencepost_engine::distributed::team::{Team, TeamError, run};
+use fencepost_distributed::fingerprint::Width;
+use fencepost_distributed::hosts;
+use fencepost_distributed::team::{Team, TeamError, run};
 use fencepost_engine::limits::Limits;
 
 use crate::equal::{Unseen, common, task};
@@ -152,10 +152,8 @@ fn child() {
         pause: Duration::from_millis(told("CHILD_PAUSE").expect("a number")),
         panics_at: told("CHILD_PANICS"),
     };
-    let common = fencepost_engine::distributed::meet::Common {
-        models: told("CHILD_MODELS").expect("a number"),
-        ..common(&team)
-    };
+    let common =
+        fencepost_distributed::meet::Common { models: told("CHILD_MODELS").expect("a number"), ..common(&team) };
     println!("begins");
     let code = match run(&team, vec![task(model, Width::Short)], &common, &Limits::default(), &Unseen) {
         Ok(ran) => {

@@ -3,12 +3,11 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
-use fencepost_engine::distributed::expand::Expander;
-use fencepost_engine::distributed::fingerprint::Width;
-use fencepost_engine::distributed::meet::Common;
-use fencepost_engine::distributed::settle::Explored;
-use fencepost_engine::distributed::team::{Shown, Task, Team, run};
-use fencepost_engine::distributed::{self};
+use fencepost_distributed::fingerprint::Width;
+use fencepost_distributed::meet::Common;
+use fencepost_distributed::settle::Explored;
+use fencepost_distributed::team::{Shown, Task, Team, run};
+use fencepost_engine::expand::Expander;
 use fencepost_engine::limits::{Limits, Progress, StopReason};
 use stateright::{Checker, Model};
 
@@ -23,7 +22,7 @@ impl Shown for Unseen {
 
 pub(crate) fn task(model: Puzzle, width: Width) -> Task {
     Arc::new(move |worker, live| {
-        distributed::explore(worker, Box::new(Expander::new(model.clone())), width, live, || None)
+        fencepost_distributed::explore(worker, Box::new(Expander::new(model.clone())), width, live, || None)
     })
 }
 

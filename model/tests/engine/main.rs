@@ -42,6 +42,7 @@ mod patches;
 mod path;
 mod program;
 mod questions;
+mod reduced;
 mod releases;
 mod reports;
 mod resend;

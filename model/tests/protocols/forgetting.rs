@@ -6,11 +6,12 @@ use std::sync::LazyLock;
 use fencepost_engine::flags::ones;
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, Silent};
+use fencepost_engine::simulate::Random;
 use fencepost_engine::survey::{Request, SearchResult, Strategy};
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::{ModelInstance, Registry};
-use proptest::prelude::{ProptestConfig, any, prop, proptest};
-use proptest::sample::Index;
+
+use crate::seeded;
 
 /// The full search ends after this many states. A larger question is compared up to the depth that it has completed.
 const STATES: u64 = 20_000;
@@ -19,26 +20,29 @@ const AUDITED_STATES: usize = 400;
 
 static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
-/// The choices of a key and of its value.
-type Change = (Index, Index);
-
 fn config(name: &str) -> Option<ResolvedConfig> {
     REGISTRY.configure(&Question::parse(name).expect("a well-formed name")).ok()
 }
 
-/// A registered configuration of the model, with those changes that the model accepts.
-fn question(model: &str, (base, has_mutant): (Index, bool), changes: &[Change]) -> ResolvedConfig {
+/// A registered configuration of the model, with those of a few random changes that the model accepts.
+fn question(model: &str, random: &mut Random) -> ResolvedConfig {
+    let has_mutant = *random.pick(&[false, true]);
     let fits = |name: &&str| name.starts_with(model) && name.contains('+') == has_mutant && !name.contains("/tla-");
     let names: Vec<_> =
         REGISTRY.instances().filter(|one| one.walks().is_none()).map(|one| one.name()).filter(fits).collect();
-    changes.iter().fold(config(names[base.index(names.len())]).expect("it is registered"), |current, (key, value)| {
-        let key = key.get(&current.bounds);
+    let mut current = config(random.pick::<&str>(&names)).expect("it is registered");
+    for _ in 0..*random.pick(&[0, 1, 2, 3, 4]) {
+        let key = random.pick(&current.bounds);
         let schema = key.schema();
         let schema = schema.get("anyOf").map_or(&schema, |options| &options[0]);
-        let options = schema.get("items").unwrap_or(schema)["enum"].as_array();
-        let value = options.map_or_else(|| value.index(4).to_string(), |options| text(value.get(options)));
-        config(&format!("{}:{}={value}", current.instance.name(), key.name)).unwrap_or(current)
-    })
+        let value = match schema.get("items").unwrap_or(schema)["enum"].as_array() {
+            Some(options) => text(random.pick(options)),
+            None => random.pick(&[0, 1, 2, 3]).to_string(),
+        };
+        let name = format!("{}:{}={value}", current.instance.name(), key.name);
+        current = config(&name).unwrap_or(current);
+    }
+    current
 }
 
 /// Compares a search that forgets for these properties with the `full` one.
@@ -63,15 +67,15 @@ fn compare(instance: &dyn ModelInstance, full: &SearchResult, properties: u64, s
     }
 }
 
-/// `rows` chooses the properties of a table.
-fn check(instance: &dyn ModelInstance, rows: &[Index]) {
+/// Compares the searches for all properties, for the rows of a random table, and for one violated property.
+fn check(instance: &dyn ModelInstance, random: &mut Random) {
     let (name, count) = (instance.name(), instance.properties().len());
     let limits = Limits { states: Some(STATES), ..Limits::default() };
     let full = instance.state_space().expect(name).survey(&Request::new(&limits, &Silent));
-    let table = rows.iter().fold(0, |bits, row| bits | 1 << row.index(count));
+    let table = (0..*random.pick(&[1, 2, 3])).fold(0, |bits, _| bits | 1 << random.choose(count).expect("a property"));
     // A property that holds would also hold if a search lost all its data.
     let violated: Vec<_> = ones(full.counted().failed).collect();
-    let alone = (!violated.is_empty()).then(|| 1 << rows[0].get(&violated));
+    let alone = (!violated.is_empty()).then(|| 1 << random.pick(&violated));
     for properties in [(1 << count) - 1, table].into_iter().chain(alone) {
         compare(instance, &full, properties, Strategy::Explicit);
         // The symbolic search has no first states.
@@ -82,32 +86,31 @@ fn check(instance: &dyn ModelInstance, rows: &[Index]) {
     assert_eq!(instance.state_space().expect(name).audit(AUDITED_STATES, false).err(), None, "{name}");
 }
 
-macro_rules! law {
-    ($($test:ident: $model:literal,)*) => {
-        proptest! {
-            // A case takes several searches.
-            #![proptest_config(ProptestConfig {
-                cases: ProptestConfig::default().cases / 4,
-                failure_persistence: None,
-                max_shrink_iters: 10,
-                ..ProptestConfig::default()
-            })]
-            $(
-                #[test]
-                fn $test(
-                    base: (Index, bool),
-                    changes in prop::collection::vec(any::<Change>(), 0..5),
-                    rows in prop::collection::vec(any::<Index>(), 1..4),
-                ) {
-                    check(question($model, base, &changes).instance.as_ref(), &rows);
-                }
-            )*
-        }
-    };
+fn play(model: &str) {
+    seeded::play(16, |draw| {
+        let mut random = draw.random();
+        check(question(model, &mut random).instance.as_ref(), &mut random);
+    });
 }
 
-law! {
-    forgetting_changes_no_result_of_replication: "replication/",
-    forgetting_changes_no_result_of_compaction: "compaction/",
-    forgetting_changes_no_result_of_fencing: "fencing/",
+mod laws {
+    #[test]
+    fn forgetting_changes_no_result_of_replication() {
+        super::play("replication/");
+    }
+
+    #[test]
+    fn forgetting_changes_no_result_of_compaction() {
+        super::play("compaction/");
+    }
+
+    #[test]
+    fn forgetting_changes_no_result_of_fencing() {
+        super::play("fencing/");
+    }
+
+    #[test]
+    fn forgetting_changes_no_result_of_consumer() {
+        super::play("consumer/");
+    }
 }

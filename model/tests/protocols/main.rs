@@ -26,4 +26,5 @@ mod seeded;
 mod shortcuts;
 mod states;
 mod tla_parity;
+mod wasted_steps;
 mod written_traces;

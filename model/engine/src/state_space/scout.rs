@@ -106,9 +106,9 @@ impl<'a> Scout<'a> {
         }
     }
 
-    /// True if a walk or the search has violated each of these properties.
-    pub(super) fn has_seen_fail(&self, properties: u64) -> bool {
-        self.tally().open & properties == 0
+    /// The properties that neither a walk nor the search has violated.
+    pub(super) fn open(&self) -> u64 {
+        self.tally().open
     }
 
     /// Runs a search that uses one thread, and takes walks on the `spare` ones until it ends.

@@ -61,10 +61,19 @@ impl StateSpace {
             survey.announce(self.explicit.as_ref(), request.observer);
             (request.enough)(survey)
         };
-        let portion = || match scout {
-            Some(scout) if request.stops_at != 0 && scout.has_seen_fail(request.stops_at) => Share::All,
-            _ if request.expects_violations => Share::Half,
-            _ => Share::Tenth,
+        let mut in_doubt = request.stops_at & !known.failed;
+        if let Some(scout) = scout {
+            in_doubt &= scout.open();
+        }
+        in_doubt &= !(request.known_to_fail)(in_doubt);
+        let portion = || {
+            if request.stops_at != 0 && in_doubt & scout.map_or(u64::MAX, Scout::open) == 0 {
+                Share::All
+            } else if request.expects_violations {
+                Share::Half
+            } else {
+                Share::Tenth
+            }
         };
         let task = Task {
             properties: request.properties,

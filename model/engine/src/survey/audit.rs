@@ -107,13 +107,25 @@ pub(crate) fn compare_lean(full: &dyn Searchable, lean: &dyn Searchable, audited
         space.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut survey);
         survey
     });
-    let differs = |what: String| Err(format!("the lean search {what}; it drops data that a step or a property reads"));
-    for property in ones(full.with_paths() | lean.with_paths()) {
-        let [full, lean] = [&full, &lean].map(|survey| survey.violation(property));
+    compare_paths(&full, &lean, u64::MAX)?;
+    if full.applied == lean.applied { Ok(()) } else { Err(lean_difference("exercises other properties")) }
+}
+
+/// Checks that both searches have the same counterexample of each of these properties.
+pub(crate) fn compare_paths(full: &SearchResult, lean: &SearchResult, properties: u64) -> Result<(), String> {
+    for property in ones(properties & (full.with_paths() | lean.with_paths())) {
+        let [full, lean] = [full, lean].map(|survey| survey.violation(property));
         if full != lean {
             let [full, lean] = [full, lean].map(|path| path.map_or("none".to_owned(), |path| path.to_string()));
-            return differs(format!("has the counterexample {lean} instead of {full} for property {}", property + 1));
+            let number = property + 1;
+            return Err(lean_difference(&format!(
+                "has the counterexample {lean} instead of {full} for property {number}"
+            )));
         }
     }
-    if full.applied == lean.applied { Ok(()) } else { differs("exercises other properties".to_owned()) }
+    Ok(())
+}
+
+fn lean_difference(what: &str) -> String {
+    format!("the lean search {what}; it drops data that a step or a property reads, or a step that is not wasted")
 }

@@ -39,7 +39,7 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::AtomicUsize;
 
-pub(super) use self::audit::compare_lean;
+pub(super) use self::audit::{compare_lean, compare_paths};
 pub(crate) use self::cached::stepper::play;
 pub use self::encoded::{Encodable, Reader, Writer};
 pub(super) use self::forgetting::Forgetful;
@@ -77,6 +77,9 @@ pub struct Request<'a> {
     pub stops_at: u64,
     /// True if those properties are likely to fail. The search for counterexamples then gets half of the work.
     pub expects_violations: bool,
+    /// Gets the properties of `stops_at` that have not failed when the symbolic search starts. Returns those that the caller
+    /// can show to fail, by any path. If that is all of them, only their shortest counterexamples are looked for.
+    pub known_to_fail: &'a dyn Fn(u64) -> u64,
     /// The number of states that the explicit search is expected to visit, or 0. Its table then need not grow.
     pub expected_states: u64,
     /// The number of idle threads. The pass borrows them for one batch at a time.
@@ -84,8 +87,8 @@ pub struct Request<'a> {
     pub strategy: Strategy,
     /// True if the search may merge states that differ only in data that no later step reads.
     pub lean: bool,
-    /// True if the caller wants only the results of `properties` and of the conditions, and no count or label. The search
-    /// then forgets all data that those do not need, and still finds the counterexamples of the full one.
+    /// True if the caller wants only the results of `properties` and of the conditions, and not the full count. The search
+    /// then forgets all data that those do not need and omits wasted steps. It still finds the counterexamples of the full one.
     pub forgets: bool,
     /// True to take random walks beside a large search. Their violations count only if a limit ends it.
     pub walks: bool,
@@ -102,6 +105,7 @@ impl<'a> Request<'a> {
             enough: &|_| false,
             stops_at: 0,
             expects_violations: false,
+            known_to_fail: &|_| 0,
             expected_states: 0,
             spare_threads: None,
             strategy: Strategy::Explicit,

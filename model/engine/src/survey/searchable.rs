@@ -14,7 +14,7 @@ use crate::flags::PropertyFlags;
 use crate::limits::StopReason;
 use crate::path::Indices;
 use crate::protocol::Protocol;
-use crate::reads::{Forgetter, Reads, flags_for};
+use crate::reads::{Reads, flags_for};
 use crate::world::{World, WorldState};
 
 /// A small state is always queued whole.
@@ -44,7 +44,14 @@ impl<S: Space> Searchable for S {
             // A verdict also needs the conditions that the run has left.
             Request { properties, .. } => PropertyFlags { failed: properties, applied: u64::MAX },
         };
-        pass::run(self.initial(), self, self.has_budgets(), &|| Box::new(self.expander()), open, request, survey);
+        let start = pass::Start {
+            initial: self.initial(),
+            model: self,
+            has_budgets: self.has_budgets(),
+            new_expander: &|| Box::new(self.expander()),
+            open,
+        };
+        S::SEARCH(start, request, survey);
         survey.ignored = self.world().control.ignored.get().cloned();
     }
 
@@ -73,8 +80,11 @@ pub(crate) fn replayed<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
     Box::new(Replayed::new(protocol, None, SHORT_QUEUE_BYTES))
 }
 
-pub(crate) fn reduced<P: Reducible>(protocol: &P, forgetter: Forgetter<P>) -> Box<dyn Searchable> {
-    Box::new(Replayed::new(protocol, Some(Reduction::new(forgetter)), LONG_QUEUE_BYTES))
+/// `None` if the model has a property for which its declarations were not written.
+pub(crate) fn reduced<P: Reads + Reducible>(protocol: &P) -> Option<Box<dyn Forgetful>> {
+    forgetting::spaces(protocol, |world, forgetter| {
+        Box::new(Replayed::new(&world.protocol, Some(Reduction::new(forgetter)), LONG_QUEUE_BYTES))
+    })
 }
 
 pub(crate) fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Box<dyn Searchable> {

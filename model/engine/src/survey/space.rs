@@ -4,6 +4,7 @@ use std::hash::Hash;
 
 use foldhash::HashMap;
 
+use super::pass;
 use super::visited::home;
 use crate::comparison::{Graph, Scope, graph_of};
 use crate::flags::PropertyFlags;
@@ -36,6 +37,10 @@ pub(super) trait Space: Sync {
     fn expander(&self) -> impl Expand<Self::Node>;
     /// The whole state that a node stands for.
     fn state(&self, node: &Self::Node) -> WorldState<Self::Protocol>;
+
+    /// The breadth-first search. A space whose nodes are not generic overrides this with a function that is not generic
+    /// either, so that the search is compiled once for all models.
+    const SEARCH: pass::Run<Self::Node> = pass::run;
 
     /// The graph of the configuration, for a comparison with other rules.
     fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {

@@ -16,7 +16,7 @@ use super::memory::numbered_growth;
 use super::{Numbered, narrow, number};
 use crate::flags::PropertyFlags;
 use crate::reads::{Forget, Forgetter, Hints, Needs, Piece, Reads, Scope};
-use crate::world::{Action, ActionOf, Envelope, Network, World, WorldState};
+use crate::world::{Action, ActionOf, Envelope, Network, World, WorldState, timers_of};
 
 /// An actor's state, and its copy of the actor that its timers read ([`UNKNOWN`] if there is none).
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -263,11 +263,11 @@ impl<P: Reads> Actors for Typed<P> {
 
     fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool) {
         let Some(id) = self.levels[level].actor() else { return (Vec::new(), false) };
-        let (mut whole, mut timers) = (self.alone(level, self.state(local.state)), Vec::new());
+        let mut whole = self.alone(level, self.state(local.state));
         if let Some(source) = self.source(level) {
             self.world.protocol.set_actor_state(&mut whole.actors, self.id(source), self.state(local.copy).clone());
         }
-        self.world.protocol.timers(&whole.actors, id, &mut |timer| timers.push(timer));
+        let timers = timers_of(&self.world.protocol, &whole.actors, id);
         let busy = timers.iter().any(self.hints.is_busy);
         (timers.into_iter().map(|timer| self.number_event(Action::Timeout(id, timer))).collect(), busy)
     }

@@ -7,12 +7,12 @@ use std::any::Any;
 use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};
 
+use fencepost_distributed::fingerprint::Width;
+use fencepost_distributed::live::{Live, Stopped};
+use fencepost_distributed::settle::Explored;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::comparison::{Graph, Scope};
 use fencepost_engine::condition::ConditionScope;
-use fencepost_engine::distributed::fingerprint::Width;
-use fencepost_engine::distributed::live::{Live, Stopped};
-use fencepost_engine::distributed::settle::Explored;
 use fencepost_engine::events::Observed;
 use fencepost_engine::fair::{self, Runs, Stall};
 use fencepost_engine::flags::{PropertyFlags, ones};

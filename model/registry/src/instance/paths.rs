@@ -70,7 +70,7 @@ impl<P: Catalogue> Paths for Typed<P> {
         let model = &self.0.protocol;
         let Some(events) = model.events() else { return Vec::new() };
         let ahead = if property == fair::PROPERTY {
-            (self.1.compiled.fair_steps)(&self.world(), &states[states.len() - 1].0)
+            fair::steps(&self.world(), &states[states.len() - 1].0)
         } else {
             (self.1.compiled.look_ahead)(events, model, &states, model.properties()[property].id)
         };

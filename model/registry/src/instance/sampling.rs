@@ -1,7 +1,7 @@
 //! The random walks and fair runs of a configuration, for `hunt` and `simulate`.
 
 use fencepost_engine::assertion::within;
-use fencepost_engine::fair::{Runs, Stall};
+use fencepost_engine::fair::{self, Runs, Stall};
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::limits::Limits;
 use fencepost_engine::path::Indices;
@@ -44,6 +44,6 @@ impl<P: Catalogue> Sampling for Typed<P> {
 
     fn stall(&self, path: &Indices) -> Option<Stall> {
         let world = self.world();
-        (self.1.compiled.stall)(&world, &(self.1.compiled.walk)(&world, path).ok()?[path.steps()].0)
+        fair::describe(&world, &(self.1.compiled.walk)(&world, path).ok()?[path.steps()].0)
     }
 }

@@ -113,7 +113,9 @@ pub(super) fn verdict_line(run: &Run) -> String {
         (_, None) if matches!(run.decider, Decider::Lean { .. }) => {
             format!("all {states} reduced states (lean symbolic search)")
         }
-        (_, None) if run.decider == Decider::Reduced => format!("all {states} reduced states (lean search)"),
+        (_, None) if matches!(run.decider, Decider::Reduced | Decider::Forgetting) => {
+            format!("all {states} reduced states (lean search)")
+        }
         (_, None) if run.story_report.as_ref().is_some_and(|one| one.impossible.is_some()) => {
             format!("the {states} states before the story gets stuck")
         }

@@ -1,10 +1,11 @@
 //! What the timers and properties read, so that the search can cache their results.
 
+use super::forget::forget;
 use crate::Consumer;
 use crate::actors::ActorState;
 use crate::message::{CLUSTER, CONSUMER, Msg, Timer};
 use crate::properties::out_of_range_from;
-use fencepost_engine::reads::{Hints, Reads, Scope};
+use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
 use fencepost_engine::world::{Action, ActionOf, Envelope};
 
 impl Reads for Consumer {
@@ -45,6 +46,7 @@ impl Reads for Consumer {
     }
 
     fn hints(&self) -> Hints<Self> {
-        Hints { network_views_combine: true, ..Hints::default() }
+        let forgetting = Forgetting { forget: Some(forget), ..Forgetting::default() };
+        Hints { network_views_combine: true, forgetting, ..Hints::default() }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::actions::{Actions, Chosen};
 use super::event::Event;
-use super::interner::Codes;
+use super::interner::{Codes, KeyBits};
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{NETWORK, Node, Tables, VIOLATED, sleep};
@@ -92,12 +92,18 @@ impl Expand<Node> for Expander<'_> {
 
 impl<'a> Expander<'a> {
     pub(super) fn new<P: Reads>(tables: &'a Tables<P>) -> Self {
+        let timers_read = tables.actors().map(|actor| tables.world.protocol.timers_read(actor)).collect();
+        Self::with(Box::new(Misses::new(tables)), timers_read, P::PRUNES, &tables.bits)
+    }
+
+    #[inline(never)]
+    fn with(misses: Box<dyn Compute + 'a>, timers_read: Vec<Option<u8>>, prunes: bool, bits: &'a KeyBits<8>) -> Self {
         Self {
-            misses: Box::new(Misses::new(tables)),
-            actors: tables.locals.len(),
-            prunes: P::PRUNES,
-            codes: Codes::new(&tables.bits),
-            actions: Actions::new(tables.actors().map(|actor| tables.world.protocol.timers_read(actor)).collect()),
+            misses,
+            actors: timers_read.len(),
+            prunes,
+            codes: Codes::new(bits),
+            actions: Actions::new(timers_read),
             flags: Memo::default(),
             steps: Memo::default(),
             networks: Memo::default(),

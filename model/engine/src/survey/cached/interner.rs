@@ -16,12 +16,31 @@ const LOCKS: usize = 32;
 pub(in crate::survey) struct Interner<T, D = ()> {
     entries: boxcar::Vec<(T, D)>,
     /// Each number with a part of its value's hash, so that a table can grow without reading the values.
-    tables: [Mutex<HashTable<(u32, u32)>>; LOCKS],
+    tables: Box<[Mutex<Table>; LOCKS]>,
+}
+
+type Table = HashTable<(u32, u32)>;
+
+// These two are not generic, so that only this crate compiles the tables' code.
+#[inline(never)]
+fn empty_tables() -> Box<[Mutex<Table>; LOCKS]> {
+    Box::default()
+}
+
+#[inline(never)]
+fn insert(table: &mut Table, number: u32, short: u32) {
+    table.insert_unique(widen(short), (number, short), |(_, hash)| widen(*hash));
+}
+
+#[inline]
+fn widen(short: u32) -> u64 {
+    u64::from(short) << 32 | u64::from(short)
 }
 
 impl<T, D> Default for Interner<T, D> {
+    #[inline(never)]
     fn default() -> Self {
-        Self { entries: boxcar::Vec::new(), tables: Default::default() }
+        Self { entries: boxcar::Vec::new(), tables: empty_tables() }
     }
 }
 
@@ -35,7 +54,6 @@ impl<T, D> Interner<T, D> {
     {
         let hash = FixedState::default().hash_one(value.borrow());
         let short = (hash >> 32) as u32;
-        let widen = |short: u32| u64::from(short) << 32 | u64::from(short);
         let lock = &self.tables[usize::from(hash.to_le_bytes()[0]) % LOCKS];
         let mut table = lock.lock().expect("no other thread has panicked");
         let equal = |(number, hash): &(u32, u32)| *hash == short && self.value(*number).borrow() == value.borrow();
@@ -43,7 +61,7 @@ impl<T, D> Interner<T, D> {
             return *number;
         }
         let number = narrow(self.entries.push_with(|number| entry(value, narrow(number))));
-        table.insert_unique(widen(short), (number, short), |(_, hash)| widen(*hash));
+        insert(&mut table, number, short);
         number
     }
 
@@ -79,6 +97,7 @@ pub(super) struct KeyBits<const N: usize> {
 }
 
 impl<const N: usize> KeyBits<N> {
+    #[inline(never)]
     pub(super) fn new() -> Self {
         Self { positions: std::array::from_fn(|_| Default::default()), used: AtomicU32::new(0) }
     }

@@ -13,7 +13,7 @@ use crate::copying::copied;
 use crate::flags::PropertyFlags;
 use crate::reads::Reads;
 use crate::survey::space::{LabelSets, narrow};
-use crate::world::{Action, WorldState};
+use crate::world::{Action, WorldState, timers_of};
 
 type Timers<P> = SmallVec<<P as crate::protocol::Protocol>::Timer, 8>;
 
@@ -100,8 +100,8 @@ impl<P: Reads> Compute for Misses<'_, P> {
             return Enabled { count: narrow(messages.len()), start: lists.add(messages.into_iter().map(listed)), view };
         }
         self.load(node);
-        let (id, mut timers) = (actor_id(narrow(part)), SmallVec::new());
-        tables.world.protocol.timers(&self.state.actors, id, &mut |timer| timers.push(timer));
+        let id = actor_id(narrow(part));
+        let timers = timers_of(&tables.world.protocol, &self.state.actors, id);
         let count = narrow(timers.len());
         let start = *self.timer_lists.entry((id, timers)).or_insert_with_key(|(_, timers)| {
             lists.add(timers.iter().map(|timer| listed(tables.event(Action::Timeout(id, *timer)))))

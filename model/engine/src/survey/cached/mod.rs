@@ -16,6 +16,7 @@ pub(super) mod stepper;
 use smallvec::SmallVec;
 
 use super::space::{Expand, Key, Space};
+use super::{Request, SearchResult, pass};
 use crate::comparison::{self, Graph};
 use crate::limits::StopReason;
 use crate::reads::Forgetter;
@@ -61,6 +62,7 @@ pub(super) struct Tables<P: Reads> {
 }
 
 impl<P: Reads> Tables<P> {
+    #[inline(never)]
     pub(super) fn new(world: World<P>, forgetter: Option<Forgetter<P>>) -> Self {
         let actors = world.protocol.actors().len();
         assert!(actors <= NETWORK && !world.protocol.lossy(), "caching needs at most six actors and no message loss");
@@ -87,6 +89,7 @@ impl<P: Reads> Tables<P> {
     }
 
     /// The state in which every part has the number 0.
+    #[inline(never)]
     fn first_state(&self) -> WorldState<P> {
         self.forgetter.as_ref().map_or_else(|| self.world.initial(), |forgetter| forgetter.initial(&self.world))
     }
@@ -172,9 +175,16 @@ impl<P: Reads> Tables<P> {
     }
 }
 
+#[inline(never)]
+fn search(start: pass::Start<'_, '_, Node>, request: &Request<'_>, survey: &mut SearchResult) {
+    pass::run(start, request, survey);
+}
+
 impl<P: Reads> Space for Tables<P> {
     type Protocol = P;
     type Node = Node;
+
+    const SEARCH: pass::Run<Node> = search;
 
     fn world(&self) -> &World<P> {
         &self.world

@@ -2,11 +2,12 @@
 
 use crate::Fencing;
 use crate::actors::ActorState;
-use crate::coordinator::Coordinator;
+use crate::coordinator::{Coordinator, Phase};
 use crate::setting::Setting;
 use fencepost_engine::reads::{Needs, Piece};
 
-/// The properties that may read a member's previous epoch or its rebalance timer. Those about commits in flight do not.
+/// The properties that may read a member's rebalance timer, or a waiting member's previous epoch.
+/// Those about commits in flight do not.
 pub(super) const READERS: &[&str] = &["S1 S2 S4' S5 S6 S7 S8 S9 S10 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19"];
 const MEMBERSHIP: usize = 0;
 
@@ -19,26 +20,30 @@ pub(in crate::harness) fn forget(model: &Fencing, needs: Needs, piece: Piece<'_,
         {
             assignor.target = 0;
         }
-        Piece::Actor(_, ActorState::Broker(broker)) if !needs.reads(MEMBERSHIP) => {
-            in_members(&model.setting, &mut broker.now);
+        Piece::Actor(_, ActorState::Broker(broker)) if !needs.tells_story => {
+            in_members(&model.setting, needs, &mut broker.now)
         }
         _ => {}
     }
 }
 
-fn in_members(setting: &Setting, group: &mut Coordinator) {
+fn in_members(setting: &Setting, needs: Needs, group: &mut Coordinator) {
     let bounds = &setting.bounds;
-    // A fail-over compares the members with their replicated copies, and only a rebalance timeout reads its timer.
-    if bounds.fail_overs > 0 || bounds.other.is_some() || bounds.rebalances > 0 {
+    // A fail-over compares the members with their replicated copies.
+    if bounds.fail_overs > 0 || bounds.other.is_some() {
         return;
     }
-    // Only a heartbeat changes a member's epoch, and a client waits for its response. So it takes a fault or a bug for a
-    // heartbeat to carry an older epoch.
-    let is_in_step =
-        [bounds.give_ups, bounds.sessions, bounds.leaves, bounds.restarts] == [0; 4] && setting.bugs.is_empty();
+    // Only a heartbeat changes a member's epoch, and a client waits for its response. So a heartbeat carries an older epoch
+    // only after its client has given up, left or restarted.
+    let is_in_step = [bounds.give_ups, bounds.leaves, bounds.restarts] == [0; 3];
+    let is_judged = needs.reads(MEMBERSHIP);
     for member in group.members.iter_mut().filter(|member| member.epoch > 0) {
-        (member.armed, member.heard) = (0, false);
-        if is_in_step {
+        // Only a rebalance timeout reads its timer.
+        if !is_judged && bounds.rebalances == 0 {
+            (member.armed, member.heard) = (0, false);
+        }
+        // A waiting member's heartbeat can change nothing but this field, and the group is quiescent only afterwards.
+        if is_in_step && !(is_judged && member.phase == Phase::Unreleased) {
             member.previous = member.epoch;
         }
     }

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use timely::communication::WorkerGuards;
 
-use crate::limits::{Limits, Progress, StopReason};
+use fencepost_engine::limits::{Limits, Progress, StopReason};
 
 use super::link::{self, HEARTBEAT_INTERVAL, Message, PEER_TIMEOUT, Received};
 use super::live::Live;
@@ -26,7 +26,7 @@ const EXIT_DELAY: Duration = Duration::from_millis(300);
 pub const ENGINE_QUEUE: &str = "MergeQueue";
 
 /// An event from a worker or a connection.
-pub(super) enum Event {
+pub(crate) enum Event {
     Done(usize, Explored, f64),
     /// A local worker has finished all tasks.
     Ended,
@@ -43,7 +43,7 @@ pub(super) enum Event {
 }
 
 /// The control connection to a peer, and the peer's last reported progress.
-pub(super) struct Link {
+pub(crate) struct Link {
     process: usize,
     stream: TcpStream,
     progress: Progress,
@@ -52,13 +52,13 @@ pub(super) struct Link {
 }
 
 impl Link {
-    pub(super) fn new(process: usize, stream: TcpStream) -> Self {
+    pub(crate) fn new(process: usize, stream: TcpStream) -> Self {
         Self { process, stream, progress: Progress::default(), gone: false }
     }
 }
 
 /// The supervisor's state.
-pub(super) struct Watch<'a> {
+pub(crate) struct Watch<'a> {
     team: &'a Team,
     live: &'a Live,
     limits: &'a Limits,
@@ -71,7 +71,7 @@ pub(super) struct Watch<'a> {
 }
 
 impl<'a> Watch<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         team: &'a Team,
         live: &'a Live,
         limits: &'a Limits,
@@ -85,7 +85,7 @@ impl<'a> Watch<'a> {
 
 impl Watch<'_> {
     /// Handles events until all processes have finished all tasks, or a limit or failure stops them.
-    pub(super) fn over(
+    pub(crate) fn over(
         mut self,
         guards: WorkerGuards<()>,
         events: &Receiver<Event>,

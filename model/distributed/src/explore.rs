@@ -26,12 +26,12 @@ use timely::dataflow::operators::generic::Operator;
 use timely::dataflow::operators::{Capability, ConnectLoop, Feedback, Probe};
 use timely::worker::Worker;
 
-use super::expand::{Expand, Find};
 use super::fingerprint::Fingerprint;
 use super::known::{DEEPEST, Known};
 use super::live::{Live, Stopped};
 use super::records::{Record, Records};
 use super::waiting::Waiting;
+use fencepost_engine::expand::{Expand, Find};
 
 /// The number of states, per worker in the search, to expand before the operator yields. This is enough to fill one
 /// container for each worker.
@@ -41,7 +41,7 @@ const CHUNK: usize = 256;
 const PARK_TIMEOUT: Duration = Duration::from_millis(20);
 
 /// One worker's partition of the state space after a search, with fingerprints of either width as `u128`.
-pub(super) struct Owned {
+pub(crate) struct Owned {
     pub model: Box<dyn Expand>,
     /// Hashes an encoded state.
     pub fingerprint: fn(&[u8]) -> u128,
@@ -137,7 +137,7 @@ impl<F: Fingerprint + Into<u128> + TryFrom<u128>> Explorer<F> {
 }
 
 /// Searches all states of a model, with fingerprints of the type `F`. Every worker must call this.
-pub(super) fn explore<F>(worker: &mut Worker, expander: Box<dyn Expand>, live: &Live) -> Result<Owned, Stopped>
+pub(crate) fn explore<F>(worker: &mut Worker, expander: Box<dyn Expand>, live: &Live) -> Result<Owned, Stopped>
 where
     F: Fingerprint + Into<u128> + TryFrom<u128>,
 {
@@ -226,7 +226,7 @@ where
 }
 
 /// Runs one scheduling step of a worker, then checks the stop flag.
-pub(super) fn step(worker: &mut Worker, live: &Live) -> Result<(), Stopped> {
+pub(crate) fn step(worker: &mut Worker, live: &Live) -> Result<(), Stopped> {
     worker.step_or_park(Some(PARK_TIMEOUT));
     live.check()
 }

@@ -12,7 +12,7 @@ use super::fingerprint::Fingerprint;
 const PIECE: usize = 1 << 18;
 
 /// A queue of encoded states.
-pub(super) struct Waiting<F> {
+pub(crate) struct Waiting<F> {
     pieces: VecDeque<Vec<u8>>,
     /// The read position in the first buffer.
     at: usize,
@@ -26,7 +26,7 @@ impl<F> Default for Waiting<F> {
 }
 
 impl<F: Fingerprint> Waiting<F> {
-    pub(super) fn push(&mut self, fingerprint: F, encoded: &[u8]) {
+    pub(crate) fn push(&mut self, fingerprint: F, encoded: &[u8]) {
         let room = F::WIDTH + 4 + encoded.len();
         if self.pieces.back().is_none_or(|piece| piece.len() + room > piece.capacity()) {
             self.pieces.push_back(Vec::with_capacity(PIECE.max(room)));
@@ -39,7 +39,7 @@ impl<F: Fingerprint> Waiting<F> {
     }
 
     /// Removes and returns the oldest state.
-    pub(super) fn pop(&mut self) -> Option<(F, &[u8])> {
+    pub(crate) fn pop(&mut self) -> Option<(F, &[u8])> {
         while self.pieces.front().is_some_and(|piece| self.at >= piece.len()) {
             self.pieces.pop_front();
             self.at = 0;
@@ -51,7 +51,7 @@ impl<F: Fingerprint> Waiting<F> {
         Some((F::Bytes::try_from(fingerprint).ok().map(F::from_bytes)?, encoded))
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.pieces.len() <= 1 && self.pieces.front().is_none_or(|piece| self.at >= piece.len())
     }
 }

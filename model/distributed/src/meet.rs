@@ -95,14 +95,14 @@ pub enum MeetError {
 }
 
 /// The data and control connections to one peer.
-pub(super) struct Peer {
+pub(crate) struct Peer {
     pub process: usize,
     pub data: TcpStream,
     pub link: TcpStream,
 }
 
 /// Returns a warning if the host binds an address that is neither loopback nor private.
-pub(super) fn warning(host: &Host) -> Option<String> {
+pub(crate) fn warning(host: &Host) -> Option<String> {
     let open = resolve(&host.bind).ok()?.into_iter().find(|address| !is_private(&address.ip()))?;
     Some(format!(
         "{open} is neither a loopback nor a private address; what the processes send each other is neither encrypted nor authenticated"
@@ -119,7 +119,7 @@ struct Meeting<'a> {
 }
 
 /// Connects this process to all others, and validates their hellos.
-pub(super) fn meet(
+pub(crate) fn meet(
     hosts: &[Host],
     process: usize,
     common: &Common,

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 
 use timely::worker::Worker;
 
-use crate::limits::Progress;
+use fencepost_engine::limits::Progress;
 
 /// A worker ended early because the stop flag was set. The code that set the flag records the reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ impl Counters {
         self.depth.store(depth, Ordering::Relaxed);
     }
 
-    pub(super) fn violated(&self) -> MutexGuard<'_, Vec<u64>> {
+    pub(crate) fn violated(&self) -> MutexGuard<'_, Vec<u64>> {
         self.violated.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -54,12 +54,12 @@ impl Live {
     }
 
     /// Returns the counters of one of this process's workers.
-    pub(super) fn counters(&self, worker: &Worker) -> Arc<Counters> {
+    pub(crate) fn counters(&self, worker: &Worker) -> Arc<Counters> {
         self.workers.get(worker.index() % self.workers.len().max(1)).cloned().unwrap_or_default()
     }
 
     /// Returns the index of a worker's process. All processes have the same number of workers.
-    pub(super) fn process_of(&self, worker: &Worker) -> usize {
+    pub(crate) fn process_of(&self, worker: &Worker) -> usize {
         worker.index() / self.workers.len().max(1)
     }
 
@@ -76,7 +76,7 @@ impl Live {
     }
 
     /// Returns the properties that this process's workers found violated in the search with this index.
-    pub(super) fn violated(&self, search: usize) -> u64 {
+    pub(crate) fn violated(&self, search: usize) -> u64 {
         self.workers.iter().fold(0, |bits, worker| bits | worker.violated().get(search).unwrap_or(&0))
     }
 
@@ -86,19 +86,19 @@ impl Live {
     }
 
     /// Returns an error if the stop flag is set.
-    pub(super) fn check(&self) -> Result<(), Stopped> {
+    pub(crate) fn check(&self) -> Result<(), Stopped> {
         if self.stop.load(Ordering::Relaxed) { Err(Stopped) } else { Ok(()) }
     }
 
     /// Records a worker's error, unless an earlier one exists, and stops all workers.
-    pub(super) fn broken(&self, why: String) -> Stopped {
+    pub(crate) fn broken(&self, why: String) -> Stopped {
         self.broken.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(why);
         self.stop();
         Stopped
     }
 
     /// Returns the first error that a worker recorded.
-    pub(super) fn why_broken(&self) -> Option<String> {
+    pub(crate) fn why_broken(&self) -> Option<String> {
         self.broken.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }

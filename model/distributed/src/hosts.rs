@@ -107,7 +107,7 @@ fn parse(text: &str) -> Result<Vec<Host>, (usize, String)> {
 }
 
 /// Resolves `HOST:PORT` to at least one socket address.
-pub(super) fn resolve(address: &str) -> Result<Vec<SocketAddr>, String> {
+pub(crate) fn resolve(address: &str) -> Result<Vec<SocketAddr>, String> {
     let found: Vec<SocketAddr> = address.to_socket_addrs().map_err(|error| format!("{address}: {error}"))?.collect();
     if found.is_empty() { Err(format!("{address} has no address")) } else { Ok(found) }
 }

@@ -15,7 +15,7 @@ use super::fingerprint::Fingerprint;
 const PARTS: usize = 256;
 
 /// The maximum depth that an entry can store, in steps.
-pub(super) const DEEPEST: u32 = u16::MAX as u32;
+pub(crate) const DEEPEST: u32 = u16::MAX as u32;
 
 /// One visited state. All fields are byte arrays, so there is no padding.
 #[derive(Clone, Copy)]
@@ -26,7 +26,7 @@ struct Entry<F: Fingerprint> {
 }
 
 /// The visited states of one worker.
-pub(super) struct Known<F: Fingerprint> {
+pub(crate) struct Known<F: Fingerprint> {
     parts: Vec<HashTable<Entry<F>>>,
     unique: u64,
     deepest: u32,
@@ -52,7 +52,7 @@ impl<F: Fingerprint> Default for Known<F> {
 
 impl<F: Fingerprint> Known<F> {
     /// Records a state, and returns true if it is new. A known state at the same depth keeps the smaller parent.
-    pub(super) fn insert(&mut self, fingerprint: F, parent: F, depth: u32) -> bool {
+    pub(crate) fn insert(&mut self, fingerprint: F, parent: F, depth: u32) -> bool {
         let bits = fingerprint.bits();
         let stored = fingerprint.to_bytes();
         // The caller rejects depths above `DEEPEST`.
@@ -76,17 +76,17 @@ impl<F: Fingerprint> Known<F> {
     }
 
     /// Returns the number of distinct states.
-    pub(super) fn unique(&self) -> u64 {
+    pub(crate) fn unique(&self) -> u64 {
         self.unique
     }
 
     /// Returns the greatest depth of any state, in steps.
-    pub(super) fn deepest(&self) -> u32 {
+    pub(crate) fn deepest(&self) -> u32 {
         self.deepest
     }
 
     /// Returns the parent and depth of a state, or `None` if it was not visited.
-    pub(super) fn parent(&self, fingerprint: F) -> Option<(F, u32)> {
+    pub(crate) fn parent(&self, fingerprint: F) -> Option<(F, u32)> {
         let bits = fingerprint.bits();
         let stored = fingerprint.to_bytes();
         let entry = self.parts[part(bits)].find(place(bits), |entry| entry.fingerprint == stored)?;

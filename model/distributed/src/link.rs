@@ -12,18 +12,18 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use timely::communication::allocator::zero_copy::stream::Stream;
 
-use crate::limits::{Progress, StopReason};
+use fencepost_engine::limits::{Progress, StopReason};
 
 /// The interval between heartbeats.
-pub(super) const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);
+pub(crate) const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);
 /// A peer that sends nothing for this long has failed.
-pub(super) const PEER_TIMEOUT: Duration = Duration::from_secs(6);
+pub(crate) const PEER_TIMEOUT: Duration = Duration::from_secs(6);
 /// The maximum size of an encoded message, set by its 16-bit length prefix.
 const MAX_MESSAGE_BYTES: usize = u16::MAX as usize;
 
 /// A control message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Message {
+pub(crate) enum Message {
     /// A heartbeat, with the sender's progress.
     Beat(Progress),
     /// The sender stops the search because of a limit or Ctrl-C.
@@ -36,7 +36,7 @@ pub(super) enum Message {
 
 /// The result of reading from a peer's control connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Received {
+pub(crate) enum Received {
     /// A message arrived.
     Message(Message),
     /// The read timed out.
@@ -46,7 +46,7 @@ pub(super) enum Received {
 }
 
 /// Sends a length-prefixed message to a peer.
-pub(super) fn send(stream: &mut TcpStream, message: &Message) -> io::Result<()> {
+pub(crate) fn send(stream: &mut TcpStream, message: &Message) -> io::Result<()> {
     let mut bytes = postcard::to_vec(message).map_err(io::Error::other)?;
     // Only an error text can be this long. Send a fixed text instead, so that the peer still stops.
     if bytes.len() > MAX_MESSAGE_BYTES {
@@ -57,7 +57,7 @@ pub(super) fn send(stream: &mut TcpStream, message: &Message) -> io::Result<()> 
 }
 
 /// Passes each message from a peer to `tell`, until the connection fails or times out.
-pub(super) fn listen(mut stream: TcpStream, tell: impl Fn(Received)) {
+pub(crate) fn listen(mut stream: TcpStream, tell: impl Fn(Received)) {
     if let Err(error) = stream.set_read_timeout(Some(PEER_TIMEOUT)) {
         tell(Received::Lost(error.to_string()));
         return;
@@ -93,14 +93,14 @@ fn receive(stream: &mut TcpStream) -> io::Result<Message> {
 ///
 /// If a connection fails, `timely` panics in that connection's thread. Unwinding drops this stream, which then calls
 /// `lost`.
-pub(super) struct Watched {
+pub(crate) struct Watched {
     stream: TcpStream,
     cause: Arc<Mutex<String>>,
     lost: Arc<dyn Fn(String) + Send + Sync>,
 }
 
 impl Watched {
-    pub(super) fn new(stream: TcpStream, lost: Arc<dyn Fn(String) + Send + Sync>) -> Self {
+    pub(crate) fn new(stream: TcpStream, lost: Arc<dyn Fn(String) + Send + Sync>) -> Self {
         Self { stream, cause: Arc::default(), lost }
     }
 

@@ -11,12 +11,12 @@ use stateright::Expectation;
 use timely::Bincode;
 use timely::worker::Worker;
 
-use crate::limits::resident_bytes;
-use crate::path::Indices;
+use fencepost_engine::limits::resident_bytes;
+use fencepost_engine::path::Indices;
 
-use super::expand::Find;
 use super::explore::{Owned, step};
 use super::live::{Live, Stopped};
+use fencepost_engine::expand::Find;
 
 /// One worker's statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,7 +81,7 @@ struct Sum {
 /// Combines the results of all workers, and rebuilds the path to each violation.
 ///
 /// If several workers pass a `remark`, the result has that of the lowest-numbered one.
-pub(super) fn settle(
+pub(crate) fn settle(
     worker: &mut Worker,
     mut owned: Owned,
     remark: Option<String>,

@@ -7,11 +7,10 @@
 //!
 //! | module | subject |
 //! |---|---|
-//! | [`fingerprint`] | state encoding, and hashes that are the same on every machine |
+//! | [`fingerprint`] | hashes that are the same on every machine |
 //! | `records` | batches of encoded states sent between workers |
 //! | `known` | a worker's visited states, with their parents |
 //! | `waiting` | the queue of states to expand at one depth |
-//! | `expand` | the adapter from a model to encoded states |
 //! | `explore` | the search dataflow |
 //! | [`settle`] | totals and counterexample paths, computed after the search |
 //! | [`live`] | progress counters and the stop flag |
@@ -22,7 +21,8 @@
 //! | `threads` | this process's worker threads |
 //! | [`watch`] | supervises the workers, the peers and the limits |
 
-pub mod expand;
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives fencepost's other crates access")]
+
 mod explore;
 pub mod fingerprint;
 pub mod hosts;
@@ -39,7 +39,7 @@ pub mod watch;
 
 use timely::worker::Worker;
 
-use expand::Expand;
+use fencepost_engine::expand::Expand;
 use fingerprint::Width;
 use live::{Live, Stopped};
 use settle::Explored;

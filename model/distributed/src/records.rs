@@ -18,7 +18,7 @@ const FULL: usize = 1 << 15;
 
 /// A state that is being sent to its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Record<'a, F> {
+pub(crate) struct Record<'a, F> {
     /// The state's fingerprint, which determines its owner.
     pub fingerprint: F,
     /// The fingerprint of the predecessor that generated it.
@@ -29,7 +29,7 @@ pub(super) struct Record<'a, F> {
 
 /// A batch of records in one buffer.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Records<F> {
+pub(crate) struct Records<F> {
     bytes: Vec<u8>,
     count: i64,
     width: PhantomData<F>,
@@ -71,7 +71,7 @@ impl<F: Fingerprint> PushInto<Record<'_, F>> for Records<F> {
 }
 
 /// Iterates over the records of a batch.
-pub(super) struct Iter<'a, F> {
+pub(crate) struct Iter<'a, F> {
     left: &'a [u8],
     width: PhantomData<F>,
 }

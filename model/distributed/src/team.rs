@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use timely::worker::Worker;
 
-use crate::limits::{Limits, Progress, StopReason};
+use fencepost_engine::limits::{Limits, Progress, StopReason};
 
 use super::hosts::Host;
 use super::link;
@@ -38,7 +38,7 @@ pub struct Team {
 
 impl Team {
     /// Describes a process for an error message.
-    pub(super) fn name(&self, process: usize) -> String {
+    pub(crate) fn name(&self, process: usize) -> String {
         match self.hosts.get(process) {
             Some(host) => format!("process {process} ({host})"),
             None => "this process".to_owned(),

@@ -24,7 +24,7 @@ const PARK_TIMEOUT: Duration = Duration::from_millis(50);
 type Built = (Vec<AllocatorBuilder>, Box<dyn std::any::Any + Send>);
 
 /// Builds the channels between workers, and hands the data connections to `timely` if there are peers.
-pub(super) fn connect(team: &Team, peers: Vec<Peer>, tell: &Sender<Event>) -> Result<Built, String> {
+pub(crate) fn connect(team: &Team, peers: Vec<Peer>, tell: &Sender<Event>) -> Result<Built, String> {
     if peers.is_empty() {
         return CommunicationConfig::Process(team.workers).try_build();
     }
@@ -47,7 +47,7 @@ pub(super) fn connect(team: &Team, peers: Vec<Peer>, tell: &Sender<Event>) -> Re
 }
 
 /// Starts this process's workers. Unlike with `timely::execute`, a worker can exit before its dataflows finish.
-pub(super) fn start(
+pub(crate) fn start(
     builders: Vec<AllocatorBuilder>,
     others: Box<dyn std::any::Any + Send>,
     tasks: Vec<Task>,
