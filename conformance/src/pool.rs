@@ -1,11 +1,11 @@
 //! The one pool of threads. It parses the traces, and runs them, the histories and the plays of `serve`.
 
-use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::sync::lock;
+use indexmap::IndexMap;
 
 /// Calls `work` for each item, on `jobs` threads. After a break, the items in progress end, and no other starts.
 pub(crate) fn for_each<T>(
@@ -32,13 +32,13 @@ pub(crate) fn for_each<T>(
 
 /// Like [`for_each`], but `collect` gets the results in the order of the items, and none after it has broken off.
 /// So what it collects does not depend on `jobs`.
-pub(crate) fn in_order<T, R: Send>(
+pub fn in_order<T, R: Send>(
     jobs: usize,
     items: impl Iterator<Item = T> + Send,
     work: impl Fn(T) -> R + Sync,
     collect: impl FnMut(R) -> ControlFlow<()> + Send,
 ) {
-    let queue = Mutex::new(Queue { waiting: BTreeMap::new(), next: Some(0), collect });
+    let queue = Mutex::new(Queue { waiting: IndexMap::new(), next: Some(0), collect });
     for_each(jobs, items.enumerate(), |(index, item)| {
         let result = work(item);
         lock(&queue).add(index, result)
@@ -62,7 +62,7 @@ pub(crate) fn map_on_all_cores<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) 
 
 /// The results that wait for that of an earlier item.
 struct Queue<R, F> {
-    waiting: BTreeMap<usize, R>,
+    waiting: IndexMap<usize, R>,
     /// The index of the next result to collect, or `None` after a break.
     next: Option<usize>,
     collect: F,
@@ -72,37 +72,9 @@ impl<R, F: FnMut(R) -> ControlFlow<()>> Queue<R, F> {
     fn add(&mut self, index: usize, result: R) -> ControlFlow<()> {
         self.waiting.insert(index, result);
         while let Some(next) = self.next {
-            let Some(result) = self.waiting.remove(&next) else { return ControlFlow::Continue(()) };
+            let Some(result) = self.waiting.swap_remove(&next) else { return ControlFlow::Continue(()) };
             self.next = (self.collect)(result).is_continue().then_some(next + 1);
         }
         ControlFlow::Break(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::sync::mpsc;
-
-    use super::*;
-
-    #[test]
-    fn results_are_collected_in_order_and_none_after_a_break() {
-        let (sender, receiver) = mpsc::channel();
-        let receiver = Mutex::new(receiver);
-        // The first item ends only after the second thread has done four later ones.
-        let work = |item: usize| {
-            match item {
-                0 => lock(&receiver).recv().unwrap(),
-                5 => sender.send(()).unwrap(),
-                _ => {}
-            }
-            item
-        };
-        let mut collected = Vec::new();
-        in_order(2, 0..100, work, |item| {
-            collected.push(item);
-            if item == 2 { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
-        });
-        assert_eq!(collected, [0, 1, 2]);
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use fencepost_run::write_new_file;
 
 /// Where a run saves its failures.
-pub(crate) struct Output<'a> {
+pub struct Output<'a> {
     pub(crate) folder: &'a Path,
     /// One message for each file that could not be written.
     pub(crate) errors: Vec<String>,

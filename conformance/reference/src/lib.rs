@@ -34,3 +34,5 @@ pub mod client;
 pub mod coordinator;
 pub mod replica;
 pub mod storage;
+#[doc(hidden)]
+pub mod testing;

@@ -16,7 +16,7 @@ use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
 use crate::replay::verdict::Verdict;
 
-pub(crate) const KIP_1251: &str = "KIP-1251";
+pub const KIP_1251: &str = "KIP-1251";
 
 /// The KIPs that a report covers. A target that breaks the promise beside one breaks that KIP, whatever its bug is.
 const KIPS: [(&str, Option<Promise>); 5] = [

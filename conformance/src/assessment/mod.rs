@@ -15,7 +15,7 @@ pub(crate) mod kips;
 pub(crate) mod named_bugs;
 mod parts;
 pub(crate) mod promises;
-mod requirements;
+pub(crate) mod requirements;
 pub(crate) mod scope;
 pub(crate) mod situations;
 

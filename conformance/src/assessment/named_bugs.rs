@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, Protocol, TraceId};
+use indexmap::IndexMap;
 
 use super::Assessment;
 use super::diagnosis::{BugResult, Diagnosis, KipStatus};
@@ -206,7 +207,7 @@ impl Assessment {
         accepted: &BTreeMap<TraceId, Vec<Accepted>>,
         choice: &Choice<'_>,
     ) {
-        let results: BTreeMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
+        let results: IndexMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
         let mut bugs = Vec::new();
         for (argument, ids) in &self.requirements.arguments {
             let named = bugs_of(argument);

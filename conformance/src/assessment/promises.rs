@@ -98,7 +98,7 @@ pub(crate) struct BugTest {
 
 /// The results of one judge's random histories, or of one saved history.
 #[derive(Debug, Serialize, schemars::JsonSchema)]
-pub(crate) struct Judged {
+pub struct Judged {
     pub(crate) protocol: Protocol,
     /// The path of the saved history.
     pub(crate) file: Option<String>,
@@ -122,7 +122,7 @@ pub(crate) struct Judged {
     pub(crate) gap: Option<String>,
     /// The crash or the hang that ended the run, and the file with its history.
     #[serde(skip)]
-    pub(crate) fault: Option<(Fault, Option<String>)>,
+    pub fault: Option<(Fault, Option<String>)>,
     /// The histories that were played whatever the seeds are, in words.
     pub(crate) scope: Option<String>,
     /// How often each situation has occurred.

@@ -6,6 +6,7 @@ use std::path::Path;
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Fixture, Protocol, ReadError, TraceId, corpus};
 use fencepost_run::ledger::Ledger;
+use indexmap::IndexMap;
 
 use super::Assessment;
 use super::promises::Judged;
@@ -17,7 +18,7 @@ use crate::scenarios::{self, Scenario};
 
 /// Each of these needs one compared trace or play.
 #[derive(Debug, Default)]
-pub(crate) struct Requirements {
+pub struct Requirements {
     /// The protocols of `--protocol`.
     pub(crate) named: BTreeSet<Protocol>,
     /// The protocols in a driver's `hello`, if the user selected nothing.
@@ -46,7 +47,7 @@ impl Requirements {
     /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.
     pub(crate) fn select(&mut self, reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
         let (mut fixtures, mut errors) = (Vec::<Fixture>::new(), Vec::new());
-        let mut seen = BTreeMap::<TraceId, (usize, bool)>::new();
+        let mut seen = IndexMap::<TraceId, (usize, bool)>::new();
         for argument in arguments {
             match select_with(reader, std::slice::from_ref(argument), &Protocol::ALL) {
                 // Earlier arguments have led to all its files.
@@ -149,7 +150,7 @@ impl Assessment {
                 format!("No {protocol} trace was compared{}. {change}", self.main_reason(results()))
             });
         }
-        let by_id: BTreeMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
+        let by_id: IndexMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
         // For a built-in trace that is lost or broken, the expectation list decides the exit code.
         let is_accounted_for = |result: &TraceResult| {
             result.verdict().was_compared() || result.is_broken() || result.verdict().loss().is_some()

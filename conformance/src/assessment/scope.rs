@@ -7,18 +7,18 @@ use super::promises::Judged;
 use super::situations::{self as it, AFTER_FAIL_OVER, IN_TRANSACTION};
 use crate::replay::situations as log;
 
-pub(crate) struct Scope {
+pub struct Scope {
     protocol: Protocol,
     /// It completes "the promises of ...".
     subject: &'static str,
     /// What a legal client, an operator and a crash can do. The judges play each, and count it.
-    situations: &'static [&'static str],
+    pub situations: &'static [&'static str],
     /// It completes "the promises do not judge ...".
-    not_judged: &'static str,
+    pub not_judged: &'static str,
 }
 
 /// In the order of the manual.
-const SCOPES: [Scope; 3] = [
+pub const SCOPES: [Scope; 3] = [
     Scope {
         protocol: Protocol::Fencing,
         subject: "a coordinator",
@@ -107,35 +107,5 @@ impl Scope {
     pub(crate) fn count_situations(&self, judged: &[Judged]) -> Vec<String> {
         let count = |name| self.results(judged).filter_map(|it| it.situations.get(name)).sum::<u64>();
         self.situations.iter().map(|name| format!("{:>8}  {name}", count(name))).collect()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::path::Path;
-
-    use super::*;
-
-    #[test]
-    fn the_manual_has_each_scope() {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/promises.md");
-        let page = std::fs::read_to_string(&path).unwrap();
-        let mut played = SCOPES.iter().map(|scope| scope.situations.join("; "));
-        let mut not_judged = SCOPES.iter().map(|scope| scope.not_judged);
-        let mut current = String::new();
-        for line in page.lines() {
-            let line = match line.split_once(":** ") {
-                Some(("**Played", _)) => format!("**Played:** {}.\n", played.next().unwrap()),
-                Some(("**Not judged", _)) => format!("**Not judged:** {}.\n", not_judged.next().unwrap()),
-                _ => format!("{line}\n"),
-            };
-            current += &line;
-        }
-        assert_eq!((played.next(), not_judged.next()), (None, None));
-        if std::env::var_os("FENCEPOST_BLESS").is_some() {
-            std::fs::write(&path, &current).unwrap();
-        } else {
-            assert!(page == current, "run this test with FENCEPOST_BLESS=1");
-        }
     }
 }

@@ -3,9 +3,6 @@
 //! A frame is a 32-bit size, a header and a body. The encoders return a whole frame, ready to be written.
 //! [`read_frame`] returns a frame without its size, ready to be decoded.
 
-#[cfg(test)]
-mod tests;
-
 use std::fmt::Display;
 use std::io::{self, Read};
 
@@ -13,12 +10,12 @@ use bytes::{Buf, Bytes, BytesMut};
 use kafka_protocol::messages::{ApiKey, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 
-const SIZE_BYTES: usize = 4;
+pub const SIZE_BYTES: usize = 4;
 const CLIENT_ID: &str = "fencepost";
 
 /// Why a frame could not be read or written. The connection is unusable afterwards.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum CodecError {
+pub enum CodecError {
     #[error("the connection was closed")]
     Closed,
     #[error(transparent)]
@@ -44,7 +41,7 @@ impl From<io::Error> for CodecError {
 }
 
 /// Reads one frame of at most `limit` bytes.
-pub(crate) fn read_frame(stream: &mut dyn Read, limit: usize) -> Result<Bytes, CodecError> {
+pub fn read_frame(stream: &mut dyn Read, limit: usize) -> Result<Bytes, CodecError> {
     let mut size = [0; SIZE_BYTES];
     stream.read_exact(&mut size)?;
     let size = u32::from_be_bytes(size);
@@ -57,11 +54,11 @@ pub(crate) fn read_frame(stream: &mut dyn Read, limit: usize) -> Result<Bytes, C
 }
 
 /// Decodes one message from the start of `bytes`, and leaves the rest there.
-pub(crate) fn decode<M: Decodable>(bytes: &mut Bytes, version: i16) -> Result<M, CodecError> {
+pub fn decode<M: Decodable>(bytes: &mut Bytes, version: i16) -> Result<M, CodecError> {
     M::decode(bytes, version).map_err(CodecError::malformed)
 }
 
-pub(crate) fn encode_request<R: Request>(request: &R, version: i16, correlation_id: i32) -> Result<Bytes, CodecError> {
+pub fn encode_request<R: Request>(request: &R, version: i16, correlation_id: i32) -> Result<Bytes, CodecError> {
     let header = RequestHeader::default()
         .with_request_api_key(R::KEY)
         .with_request_api_version(version)
@@ -71,7 +68,7 @@ pub(crate) fn encode_request<R: Request>(request: &R, version: i16, correlation_
 }
 
 /// Decodes the response to the request that was encoded with the same `version` and `correlation_id`.
-pub(crate) fn decode_response<R: Request>(
+pub fn decode_response<R: Request>(
     mut frame: Bytes,
     version: i16,
     correlation_id: i32,
@@ -84,7 +81,7 @@ pub(crate) fn decode_response<R: Request>(
 }
 
 /// Decodes a request's header and leaves the body in `frame`.
-pub(crate) fn decode_request_header(frame: &mut Bytes) -> Result<(ApiKey, RequestHeader), CodecError> {
+pub fn decode_request_header(frame: &mut Bytes) -> Result<(ApiKey, RequestHeader), CodecError> {
     let mut start = &frame[..];
     let key = start.try_get_i16().map_err(CodecError::malformed)?;
     let version = start.try_get_i16().map_err(CodecError::malformed)?;
@@ -92,7 +89,7 @@ pub(crate) fn decode_request_header(frame: &mut Bytes) -> Result<(ApiKey, Reques
     Ok((api, decode(frame, api.request_header_version(version))?))
 }
 
-pub(crate) fn encode_response<R: Encodable + HeaderVersion>(
+pub fn encode_response<R: Encodable + HeaderVersion>(
     response: &R,
     version: i16,
     correlation_id: i32,

@@ -6,7 +6,7 @@
 mod bootstrap;
 mod completions;
 mod fuzz;
-mod list;
+pub(crate) mod list;
 mod replay;
 mod reporting;
 mod serve;

@@ -49,7 +49,7 @@ const LOG_KIPS: &[Criterion] = &[Criterion {
 }];
 
 /// With an `output`, this saves the trace of each difference that is not allowed.
-pub(crate) fn judged(
+pub fn judged(
     fuzzer: &Fuzzer<'_>,
     campaign: &Campaign,
     allowed: &[String],

@@ -6,6 +6,9 @@
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::OnceLock;
+
+use fencepost_fixtures::TraceId;
 
 use crate::targets::{Fault, FaultKind, Place};
 
@@ -40,6 +43,16 @@ pub(crate) fn watch<T>(work: impl FnOnce() -> T) -> (T, Option<Panic>) {
     (result, FIRST.take())
 }
 
-/// No input is known to break an invariant, so unit tests get a panic in step 2 of each trace whose id ends with it.
-#[cfg(test)]
-pub(crate) const PANICKING_SEED: u64 = 424_242_424_242;
+static PLANTED: OnceLock<String> = OnceLock::new();
+
+/// Makes the reference panic in step 2 of each trace whose id ends with the returned number. The tests need this, because
+/// no input is known to break an invariant.
+pub fn plant_panic() -> u64 {
+    const SEED: u64 = 424_242_424_242;
+    PLANTED.get_or_init(|| SEED.to_string());
+    SEED
+}
+
+pub(super) fn is_planted(trace: &TraceId, at: Place) -> bool {
+    PLANTED.get().is_some_and(|end| at.step == 2 && trace.to_string().ends_with(end))
+}

@@ -28,7 +28,7 @@ impl Difference {
 
 /// The effect of an operation on a message that an earlier step sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MessageUse<'a> {
+pub enum MessageUse<'a> {
     /// The message is delivered (`deliver`).
     Arrives(&'a MessageName),
     /// The request fails, and its sender stops waiting for the response (`fail`).
@@ -40,7 +40,7 @@ pub(crate) enum MessageUse<'a> {
 /// The replayer sends the steps and decides the verdict in the same way for all protocols. It asks this trait which
 /// features a step needs, and how two states differ. A step that needs a feature which the target lacks is never
 /// counted as compared.
-pub(crate) trait Replayable: Vocabulary {
+pub trait Replayable: Vocabulary {
     fn shift(behaviour: &Behaviour<Self>, _by: i32) -> Cow<'_, Behaviour<Self>> {
         Cow::Borrowed(behaviour)
     }
@@ -240,16 +240,4 @@ pub(super) fn differ<T: PartialEq + ?Sized>(
     let expected = expected?;
     let got = got.map_or_else(|| "nothing".to_owned(), phrase);
     Some(Difference { part: part.to_owned(), expected: phrase(expected), got })
-}
-
-/// Asserts that each replacement in the JSON text of a state gives one difference, which its words show.
-#[cfg(test)]
-pub(super) fn assert_each_change_differs<V: Replayable>(whole: &str, changes: &[(&str, &str)]) {
-    let state = |text: &str| serde_json::from_str(text).expect("a state");
-    let differences = |other: &str| V::differences(&state(whole), &state(other), &BTreeSet::new());
-    assert_eq!(differences(whole), []);
-    for (written, changed) in changes {
-        let found = differences(&whole.replacen(written, changed, 1));
-        assert!(found.len() == 1 && found[0].expected != found[0].got, "{changed}: {found:?}");
-    }
 }

@@ -5,7 +5,7 @@ use super::verdict::Failure;
 /// A text of up to this many characters is shown whole.
 const WIDTH: usize = 160;
 /// The characters that are kept on each side of a difference.
-const CONTEXT: usize = 30;
+pub const CONTEXT: usize = 30;
 
 impl Failure {
     pub(crate) fn abridged(&self) -> Self {
@@ -42,7 +42,7 @@ impl Failure {
 }
 
 /// Leaves out the start and the end that two long texts have in common.
-fn differing_parts(expected: &str, got: &str) -> [String; 2] {
+pub fn differing_parts(expected: &str, got: &str) -> [String; 2] {
     let [one, other] = [expected, got].map(|text| text.chars().collect::<Vec<_>>());
     if one.len().max(other.len()) <= WIDTH {
         return [expected, got].map(str::to_owned);
@@ -59,19 +59,4 @@ fn without_middle(text: &[char]) -> String {
         return text.iter().collect();
     }
     format!("{}...{}", String::from_iter(&text[..WIDTH / 2]), String::from_iter(&text[text.len() - WIDTH / 2..]))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_difference_of_two_long_texts_is_kept() {
-        let (long, kept) = ("é".repeat(5000), "é".repeat(CONTEXT));
-        assert_eq!(
-            differing_parts(&format!("{long} k=null {long}"), &format!("{long}{long}")),
-            [format!("...{kept} k=null {kept}..."), format!("...{kept}{kept}...")]
-        );
-        assert_eq!(differing_parts("epoch 1", "epoch 2"), ["epoch 1", "epoch 2"]);
-    }
 }

@@ -36,7 +36,7 @@ impl fmt::Display for Digest {
 /// The occurrences of each harm, separated by spaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub(crate) struct Harms(BTreeMap<String, String>);
+pub struct Harms(pub BTreeMap<String, String>);
 
 /// The name of a seed's history: the seed for its first, and `SEED.N` for each further one.
 pub(crate) fn history_name(seed: u64, index: usize) -> String {
@@ -77,12 +77,12 @@ fn place_of(occurrence: &str) -> &str {
 }
 
 impl Harms {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Refuses a word that is no occurrence, because the list would silently not accept the intended one.
-    pub(crate) fn checked(self) -> Result<Self, String> {
+    pub fn checked(self) -> Result<Self, String> {
         if let Some((harm, word)) = self.occurrences().find(|(_, word)| !is_occurrence(word)) {
             return Err(format!(
                 "harms: `{word}` names no history or step, in \"{harm}\". Separate words such as `3=0a1b2c3d` and `3.1={ANY_HISTORY}` by spaces, or write `{ANY_HISTORY}`"
@@ -149,7 +149,7 @@ impl Harms {
     }
 
     /// The occurrences that `accepted` lacks.
-    pub(crate) fn beyond(&self, accepted: &Self) -> Self {
+    pub fn beyond(&self, accepted: &Self) -> Self {
         let known: BTreeSet<_> = accepted.occurrences().collect();
         self.select(|harm, occurrence| {
             let with_any_digest = format!("{}={ANY_HISTORY}", place_of(occurrence));
@@ -167,7 +167,7 @@ impl Harms {
     }
 
     /// What is left of these accepted harms after a run has `found` those. An `any` of the user's stays while it has a use.
-    pub(crate) fn confirmed_by(&self, found: &Self) -> Self {
+    pub fn confirmed_by(&self, found: &Self) -> Self {
         let seen: BTreeSet<_> = found.occurrences().collect();
         let places: BTreeSet<_> = seen.iter().map(|(harm, occurrence)| (*harm, place_of(occurrence))).collect();
         self.select(|harm, occurrence| match occurrence.split_once('=') {
@@ -185,35 +185,5 @@ impl Harms {
             format!("\"{harm}\" {noun} {}{more}", places[..places.len().min(PLACES_SHOWN)].join(", "))
         };
         (!self.is_empty()).then(|| self.0.iter().map(describe).collect::<Vec<_>>().join(", or "))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn lost(occurrences: &str) -> Harms {
-        Harms([("lost".to_owned(), occurrences.to_owned())].into())
-    }
-
-    #[test]
-    fn a_history_is_accepted_only_with_the_same_wrong_responses() {
-        let found = lost("0=aa 1=bb 2=cc");
-        assert_eq!(found.beyond(&lost("0=aa 1=ff")), lost("1=bb 2=cc"));
-        assert_eq!(found.beyond(&lost("0=any 1=bb")), lost("2=cc"));
-        assert!(found.beyond(&lost("any")).is_empty());
-    }
-
-    #[test]
-    fn an_update_confirms_no_history_whose_responses_have_changed() {
-        assert_eq!(lost("0=aa 1=ff 2=any 3=dd").confirmed_by(&lost("0=aa 1=bb 2=cc")), lost("0=aa 2=any"));
-        assert!(lost("any").confirmed_by(&Harms::default()).is_empty());
-    }
-
-    #[test]
-    fn only_occurrences_are_accepted() {
-        let is_accepted = |names: &str| Harms([("harm".to_owned(), names.to_owned())].into()).checked().is_ok();
-        assert!(["0 0.1 17", "any", "3=0a1b2c3d 3.1=any short-7=any"].into_iter().all(is_accepted));
-        assert!(!["0, 0.1", "all", "1-3", "01", "1.0", "3=", "3=0a1b", "any=any"].into_iter().any(is_accepted));
     }
 }

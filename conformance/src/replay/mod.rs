@@ -8,7 +8,7 @@
 //! | what the results show of a bug or a variant | `forms`, `observed`, `presence`, `attribution`, `fingerprint` |
 //! | a run of many traces | `selection`, `expectations` |
 
-mod abridge;
+pub(crate) mod abridge;
 pub(crate) mod accepted;
 pub(crate) mod attempts;
 pub(crate) mod attribution;
@@ -17,15 +17,17 @@ pub(crate) mod built_in;
 pub(crate) mod cause;
 pub(crate) mod compatibility;
 pub(crate) mod design;
+#[warn(missing_docs)]
 pub(crate) mod document;
 pub(crate) mod expectations;
 pub(crate) mod fingerprint;
 mod fixes;
-mod forms;
+pub(crate) mod forms;
 pub(crate) mod harms;
 pub(crate) mod observed;
 pub(crate) mod planted;
 pub(crate) mod presence;
+#[warn(missing_docs)]
 pub(crate) mod reason;
 pub(crate) mod recording;
 pub(crate) mod regression;
@@ -35,4 +37,5 @@ pub(crate) mod result;
 pub(crate) mod second_plays;
 pub(crate) mod selection;
 pub(crate) mod situations;
+#[warn(missing_docs)]
 pub(crate) mod verdict;

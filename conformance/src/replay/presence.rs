@@ -7,7 +7,7 @@ use serde::Serialize;
 
 /// What a target did in a deciding trace, at the step where the form and the fix differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sign {
+pub enum Sign {
     /// It responded as the form does, and as no design with the fix does.
     AsBug,
     /// It passed, and the trace exercises the bug.
@@ -33,7 +33,7 @@ impl Sign {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::Display, schemars::JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
-pub(crate) enum Presence {
+pub enum Presence {
     Present,
     Absent,
     Undecided,
@@ -42,7 +42,7 @@ pub(crate) enum Presence {
 /// Takes the deciding traces of each form. Returns the result, and the traces that it rests on.
 ///
 /// An undecided bug comes with the deciding traces that the target did not pass. It has none if nothing exercised it.
-pub(crate) fn decide<T: Copy>(forms: &[Vec<(T, Sign)>]) -> (Presence, Vec<T>) {
+pub fn decide<T: Copy>(forms: &[Vec<(T, Sign)>]) -> (Presence, Vec<T>) {
     let traces = |signs: &[(T, Sign)], is_wanted: fn(Sign) -> bool| -> Vec<T> {
         signs.iter().filter(|(_, sign)| is_wanted(*sign)).map(|(trace, _)| *trace).collect()
     };
@@ -59,38 +59,5 @@ pub(crate) fn decide<T: Copy>(forms: &[Vec<(T, Sign)>]) -> (Presence, Vec<T>) {
         (Presence::Absent, exercised)
     } else {
         (Presence::Undecided, failed)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Presence::{Absent, Present, Undecided};
-    use super::Sign::{AsBug, AsFix, NotThisForm, OtherFailure, Unclear};
-    use super::*;
-
-    #[test]
-    fn a_bug_is_present_or_absent_only_with_proof() {
-        type Forms<'a> = &'a [&'a [Sign]];
-        let table: [(Forms<'_>, Presence, &[usize]); 15] = [
-            (&[], Undecided, &[]),
-            (&[&[]], Undecided, &[]),
-            (&[&[AsBug, AsBug]], Present, &[0, 1]),
-            (&[&[Unclear, AsBug]], Present, &[1]),
-            (&[&[AsFix, OtherFailure], &[AsBug]], Present, &[0]),
-            (&[&[AsBug, AsBug, AsFix]], Undecided, &[0, 1]),
-            (&[&[AsBug, NotThisForm]], Undecided, &[0]),
-            (&[&[AsBug, OtherFailure]], Undecided, &[0, 1]),
-            (&[&[Unclear]], Undecided, &[0]),
-            (&[&[AsFix], &[]], Absent, &[0]),
-            (&[&[NotThisForm, AsFix]], Absent, &[1]),
-            (&[&[NotThisForm]], Undecided, &[]),
-            (&[&[AsFix, OtherFailure]], Undecided, &[1]),
-            (&[&[AsFix, Unclear]], Undecided, &[1]),
-            (&[&[AsFix], &[NotThisForm, AsBug]], Undecided, &[1]),
-        ];
-        for (forms, presence, traces) in table {
-            let numbered: Vec<Vec<_>> = forms.iter().map(|form| form.iter().copied().enumerate().collect()).collect();
-            assert_eq!(decide(&numbered), (presence, traces.to_vec()), "{forms:?}");
-        }
     }
 }

@@ -11,21 +11,21 @@ use crate::targets::{Fault, Hello};
 
 /// One test of a run, and what became of it. Expectation lists, the exit code and every report read only this.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct TraceResult {
-    pub(crate) id: TraceId,
-    pub(crate) title: String,
-    pub(crate) protocol: Protocol,
+pub struct TraceResult {
+    pub id: TraceId,
+    pub title: String,
+    pub protocol: Protocol,
     /// The variants that pass the trace.
-    pub(crate) holds_for: Vec<String>,
-    pub(crate) source: Source,
-    pub(crate) replay: Replay,
+    pub holds_for: Vec<String>,
+    pub source: Source,
+    pub replay: Replay,
     /// The time that the test took, including any restart of the target.
-    pub(crate) elapsed: Duration,
+    pub elapsed: Duration,
 }
 
 /// What a result stands for.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Source {
+pub enum Source {
     Trace,
     /// A basic check of the driver. Its pass is no evidence for a protocol.
     Smoke,
@@ -48,7 +48,7 @@ pub(crate) enum Source {
 }
 
 impl TraceResult {
-    pub(crate) fn new(id: &TraceId, title: &str, protocol: Protocol, source: Source, replay: Replay) -> Self {
+    pub fn new(id: &TraceId, title: &str, protocol: Protocol, source: Source, replay: Replay) -> Self {
         let (id, title, holds_for) = (id.clone(), title.to_owned(), Vec::new());
         Self { id, title, protocol, holds_for, source, replay, elapsed: Duration::ZERO }
     }
@@ -80,16 +80,16 @@ impl TraceResult {
 
 /// The results of all tests in a run.
 #[derive(Clone, Debug)]
-pub(crate) struct Run {
+pub struct Run {
     /// The target's description of itself.
     pub(crate) hello: Hello,
     /// The results, in the order of the traces.
-    pub(crate) results: Vec<TraceResult>,
+    pub results: Vec<TraceResult>,
     pub(crate) elapsed: Duration,
     /// True if the run was cancelled, for example by Ctrl-C.
     pub(crate) interrupted: bool,
     /// Why the rest was not run: the driver repeatedly crashed, timed out or failed to start.
-    pub(crate) gave_up: Option<Fault>,
+    pub gave_up: Option<Fault>,
 }
 
 impl Run {
@@ -108,18 +108,18 @@ impl Run {
 
 /// The number of results with each verdict: `planned` = `passed` + `failed` + `inconclusive` + `not_run`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
-pub(crate) struct Totals {
+pub struct Totals {
     pub(crate) planned: usize,
     pub(crate) passed: usize,
     /// These include the `broken` ones.
     pub(crate) failed: usize,
-    pub(crate) broken: usize,
-    pub(crate) inconclusive: usize,
-    pub(crate) not_run: usize,
+    pub broken: usize,
+    pub inconclusive: usize,
+    pub not_run: usize,
 }
 
 impl Totals {
-    pub(crate) fn of<'a>(results: impl IntoIterator<Item = &'a TraceResult>) -> Self {
+    pub fn of<'a>(results: impl IntoIterator<Item = &'a TraceResult>) -> Self {
         let mut totals = Self::default();
         for result in results {
             totals.planned += 1;

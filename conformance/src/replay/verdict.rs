@@ -66,7 +66,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// True if the target gave acceptable responses.
-    pub(crate) fn is_pass(&self) -> bool {
+    pub fn is_pass(&self) -> bool {
         matches!(self, Self::Passed | Self::KnownBug { .. })
     }
 
@@ -110,7 +110,7 @@ impl Verdict {
         if let Self::Broken(breakdown) = self { Some(breakdown) } else { None }
     }
 
-    pub(crate) fn broken(at: Option<Place>, fault: Fault) -> Self {
+    pub fn broken(at: Option<Place>, fault: Fault) -> Self {
         Self::Broken(Box::new(Breakdown { at, fault, is_brokers: false }))
     }
 }
@@ -156,7 +156,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    pub(crate) fn new(at: Place, steps: usize, doing: String, differences: Vec<Difference>, cause: Cause) -> Self {
+    pub fn new(at: Place, steps: usize, doing: String, differences: Vec<Difference>, cause: Cause) -> Self {
         Self {
             at,
             steps,
@@ -298,7 +298,7 @@ pub(crate) fn without_numbers(message: &str) -> String {
 
 /// A design whose responses a target must give.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Expected {
+pub struct Expected {
     /// Its name for the reference, with all its rules and bugs.
     pub(crate) design: String,
     /// Its name in reports.
@@ -307,7 +307,7 @@ pub(crate) struct Expected {
 
 /// How much of a trace the target has run and shown. A diagnosis compares the reference on no more than that.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Coverage {
+pub struct Coverage {
     /// For a log with its own cleaner, which is judged by what a client can see, the promises that the trace has tested.
     pub(crate) promises: Option<BTreeSet<Promise>>,
     /// The situations that such a log has met.
@@ -332,11 +332,11 @@ pub struct Replay {
     pub not_compared: Counts,
     /// The number of operations that were sent to the target.
     pub operations: usize,
-    pub(crate) coverage: Coverage,
+    pub coverage: Coverage,
     /// The design whose responses were expected, if they are not those in the file.
-    pub(crate) expected: Option<Expected>,
+    pub expected: Option<Expected>,
     /// True if the target gives the file's own responses, and `None` if that is unknown. This identifies its variant.
-    pub(crate) as_written: Option<bool>,
+    pub as_written: Option<bool>,
 }
 
 impl From<Verdict> for Replay {
@@ -353,7 +353,7 @@ impl From<Panic> for Replay {
 
 impl Replay {
     /// A trace that was not sent to the target.
-    pub(crate) fn inconclusive(reason: impl Into<Reason>) -> Self {
+    pub fn inconclusive(reason: impl Into<Reason>) -> Self {
         Verdict::Inconclusive(reason.into()).into()
     }
 

@@ -20,7 +20,7 @@ use crate::targets::{FaultKind, Hello, Place};
 
 /// The JSON report of `fencepost-conformance test`, `replay`, `serve` and `fuzz`.
 #[derive(Serialize, JsonSchema)]
-struct Report<'a> {
+pub(crate) struct Report<'a> {
     // A `Value` sorts its keys, so that two reports can be compared line by line.
     #[serde(flatten)]
     #[schemars(with = "Head<'a>")]
@@ -262,27 +262,5 @@ fn verdict(verdict: &Verdict) -> &'static str {
         Verdict::Inconclusive(_) => "inconclusive",
         Verdict::Broken(_) => "broken",
         Verdict::NotRun => "not run",
-    }
-}
-
-#[cfg(test)]
-pub(crate) mod tests {
-    use std::path::Path;
-
-    use schemars::generate::SchemaSettings;
-
-    #[test]
-    fn the_schema_of_reports_is_current() {
-        assert_schema_is_current::<super::Report<'_>>("report.json");
-    }
-
-    pub(crate) fn assert_schema_is_current<T: schemars::JsonSchema>(file: &str) {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema").join(file);
-        let generator = SchemaSettings::draft2020_12().for_serialize().into_generator();
-        let schema = format!("{:#}\n", generator.into_root_schema_for::<T>().as_value());
-        if std::env::var_os("FENCEPOST_BLESS").is_some() {
-            std::fs::write(&path, &schema).unwrap();
-        }
-        assert!(std::fs::read_to_string(&path).unwrap() == schema, "run this test with FENCEPOST_BLESS=1");
     }
 }

@@ -11,7 +11,7 @@ pub(crate) mod output;
 pub(crate) mod replay;
 pub(crate) mod reporting;
 pub(crate) mod serve;
-mod spinner;
+pub(crate) mod spinner;
 pub(crate) mod test;
 pub(crate) mod verify_log;
 

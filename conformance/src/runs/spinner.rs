@@ -11,10 +11,10 @@ const TICK: Duration = Duration::from_millis(200);
 const LOG_PERIOD: Duration = Duration::from_secs(30);
 
 /// It keeps turning while the target is slow, and is erased when it is dropped.
-pub(super) struct Spinner {
-    bar: ProgressBar,
+pub struct Spinner {
+    pub bar: ProgressBar,
     /// The log's lines end when this is dropped.
-    _running: Sender<()>,
+    pub _running: Sender<()>,
 }
 
 impl Spinner {
@@ -31,19 +31,19 @@ impl Spinner {
         spinner
     }
 
-    pub(super) fn phase(&self, name: &str) {
+    pub fn phase(&self, name: &str) {
         self.bar.unset_length();
         self.show("{spinner} {elapsed} {wide_msg}", name);
     }
 
     /// Starts a phase in which [`Self::advance`] is called `count` times.
-    pub(super) fn counted_phase(&self, name: &str, count: u64) {
+    pub fn counted_phase(&self, name: &str, count: u64) {
         self.bar.set_position(0);
         self.bar.set_length(count);
         self.show("{spinner} {elapsed} {msg}: {pos}/{len}", name);
     }
 
-    pub(super) fn advance(&self) {
+    pub fn advance(&self) {
         self.bar.inc(1);
     }
 
@@ -70,31 +70,11 @@ impl Drop for Spinner {
 }
 
 /// Waits for `period` before each line, so a short run has none.
-fn log_lines(bar: ProgressBar, period: Duration, ended: Receiver<()>) -> impl Iterator<Item = String> {
+pub fn log_lines(bar: ProgressBar, period: Duration, ended: Receiver<()>) -> impl Iterator<Item = String> {
     std::iter::from_fn(move || {
         (ended.recv_timeout(period) == Err(RecvTimeoutError::Timeout)).then(|| {
             let count = bar.length().map_or_default(|length| format!(": {}/{length}", bar.position()));
             format!("[{} s] {}{count}", bar.elapsed().as_secs(), bar.message())
         })
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_log_names_the_current_phase_until_the_run_ends() {
-        let (running, ended) = mpsc::channel();
-        let spinner = Spinner { bar: ProgressBar::hidden(), _running: running };
-        let mut lines = log_lines(spinner.bar.clone(), Duration::ZERO, ended);
-        let mut next = || lines.next().map(|line| line.split_once(" s] ").expect("the seconds").1.to_owned());
-        spinner.counted_phase("Traces", 3);
-        spinner.advance();
-        assert_eq!(next().as_deref(), Some("Traces: 1/3"));
-        spinner.phase("Cleaning up");
-        assert_eq!(next().as_deref(), Some("Cleaning up"));
-        drop(spinner);
-        assert_eq!(next(), None);
-    }
 }

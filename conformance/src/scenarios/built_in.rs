@@ -14,7 +14,7 @@ macro_rules! files {
 }
 
 /// The simplest scenario is first, because it runs alone and shows whether the program works at all.
-const WRITTEN: &[&str] = files!(
+pub const WRITTEN: &[&str] = files!(
     "handover" "slow-application" "busy-revoke" "late-fetch" "commit-fails" "commit-fails-regrant" "grant-withdrawn"
     "commits-queue-up"
     "lost-revocation" "lost-ack" "lost-grant" "fenced" "removed" "busy-removed" "coordinator-moves" "coordinator-loads"
@@ -66,7 +66,7 @@ fn generate((half, request, name): (&str, &str, &str), (fault, effect, title): (
     format!("{{ id: {id}, title: {title} {name} in {when}, protocol: {protocol}, steps: [{steps}] }}")
 }
 
-pub(crate) fn built_in() -> &'static [Scenario] {
+pub fn built_in() -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
         let generated = REQUESTS.into_iter().flat_map(|request| FAULTS.map(|fault| generate(request, fault)));
         let texts = WRITTEN.iter().map(|&text| text.to_owned()).chain(generated).chain(combinations::texts(true));
@@ -76,7 +76,7 @@ pub(crate) fn built_in() -> &'static [Scenario] {
 }
 
 /// The combinations that are played only if an argument names them.
-pub(super) fn candidates(argument: &str) -> &'static [Scenario] {
+pub fn candidates(argument: &str) -> &'static [Scenario] {
     static ALL: LazyLock<Vec<Scenario>> = LazyLock::new(|| {
         combinations::texts(false).iter().map(|text| parse(text).expect("every combination is valid")).collect()
     });
@@ -87,27 +87,4 @@ pub(super) fn candidates(argument: &str) -> &'static [Scenario] {
 pub(crate) fn names_built_in(argument: &str) -> bool {
     let mut all = built_in().iter().chain(candidates(argument));
     !Path::new(argument).exists() && all.any(|scenario| pattern::matches(argument, scenario.id.as_str()))
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-
-    use super::*;
-
-    #[test]
-    fn every_file_is_built_in_under_its_name() {
-        let files = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios")).unwrap();
-        let id = |path: &Path| format!("group/{}", path.file_stem().unwrap().display());
-        let names: BTreeSet<String> = files.map(|file| id(&file.unwrap().path())).collect();
-        assert_eq!(names, built_in()[..WRITTEN.len()].iter().map(|scenario| scenario.id.to_string()).collect());
-    }
-
-    #[test]
-    fn titles_are_unique_and_short() {
-        let all = built_in().iter().chain(candidates("candidate/"));
-        let titles: BTreeSet<&str> = all.clone().map(|scenario| scenario.title.as_str()).collect();
-        assert_eq!(titles.len(), all.count());
-        assert_eq!(titles.iter().find(|title| title.len() > 100), None);
-    }
 }

@@ -3,9 +3,9 @@
 //! A trace fixes every message. A scenario fixes only what the cluster and the application do, because a real client
 //! chooses its own requests. It has no expected responses either: the same rules judge every scenario.
 
-mod built_in;
+pub(crate) mod built_in;
 mod combinations;
-mod reading;
+pub(crate) mod reading;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -28,17 +28,17 @@ pub(crate) type Partitions = BTreeSet<Partition>;
 /// and has read and committed both. Another member owns every partition that the client does not.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Scenario {
+pub struct Scenario {
     /// A lowercase path, as in `group/late-fetch`.
-    pub(crate) id: TraceId,
+    pub id: TraceId,
     /// One line that reports show.
-    pub(crate) title: String,
+    pub title: String,
     /// Restricts the scenario to clients that use this group protocol.
     #[serde(default)]
     pub(crate) protocol: Option<GroupProtocol>,
     /// The release whose rules the coordinator follows.
     #[serde(default)]
-    pub(crate) coordinator: CoordinatorRelease,
+    pub coordinator: CoordinatorRelease,
     /// Gives the program an instance id in `INSTANCE`.
     #[serde(default)]
     pub(crate) static_member: bool,
@@ -72,7 +72,7 @@ pub(crate) enum GroupProtocol {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 #[schemars(extend("type" = ["string", "number"]))]
-pub(crate) struct CoordinatorRelease(#[schemars(with = "String")] pub(crate) KafkaRelease);
+pub struct CoordinatorRelease(#[schemars(with = "String")] pub KafkaRelease);
 
 impl TryFrom<String> for CoordinatorRelease {
     type Error = String;
@@ -95,7 +95,7 @@ impl Default for CoordinatorRelease {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, JsonSchema)]
 #[serde(try_from = "i32")]
 #[schemars(extend("minimum" = 0, "maximum" = PARTITIONS - 1))]
-pub(crate) struct Partition(i32);
+pub struct Partition(i32);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -167,7 +167,7 @@ pub(crate) enum Step {
 /// Records to append. With any of the optional keys, they are one batch.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Produce {
+pub struct Produce {
     pub(crate) partition: Partition,
     pub(crate) records: u8,
     /// The records that the cleaner removes before the client can fetch them, counted from 0.
@@ -321,20 +321,5 @@ impl fmt::Display for Partition {
 impl Fault {
     pub(crate) fn selector(self) -> Selector {
         Selector { request: self.request, partition: self.partition }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::path::Path;
-
-    #[test]
-    fn the_schema_of_group_scenarios_is_current() {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema/group-scenario.json");
-        let schema = format!("{:#}\n", schemars::schema_for!(super::Scenario).as_value());
-        if std::env::var_os("FENCEPOST_BLESS").is_some() {
-            std::fs::write(&path, &schema).unwrap();
-        }
-        assert!(std::fs::read_to_string(&path).unwrap() == schema, "run this test with FENCEPOST_BLESS=1");
     }
 }

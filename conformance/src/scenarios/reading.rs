@@ -61,7 +61,7 @@ fn read(path: &Path) -> Result<Scenario, String> {
 }
 
 /// Returns a scenario in which every `repeat` is written out.
-pub(super) fn parse(text: &str) -> Result<Scenario, String> {
+pub fn parse(text: &str) -> Result<Scenario, String> {
     let mut scenario: Scenario = yaml::from_str(text).map_err(|error| match error.place {
         Some(place) if error.message.contains("unit variant") => {
             format!("line {}: this step or condition needs a value, as in `settle: [0]`", place.line)
@@ -158,44 +158,5 @@ fn check_selector(Selector { request, partition }: Selector, holds_response: boo
         RequestKind::Commit | RequestKind::OffsetFetch | RequestKind::Fetch => Ok(()),
         _ if partition.is_some() => Err(format!("`{request}` does not accept a `partition`")),
         _ => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn the_coordinator_takes_any_name_of_a_release() {
-        let release = |name| {
-            let scenario = super::parse(&format!("{{id: group/a, title: A, coordinator: {name}, steps: [remove]}}"));
-            scenario.map(|scenario| scenario.coordinator.0.to_string())
-        };
-        for (name, expected) in [("4.1", "4.1.0"), ("kafka-4.3.2", "4.3.2"), ("latest", "4.4.0")] {
-            assert_eq!(release(name).as_deref(), Ok(expected));
-        }
-        assert!(release("3.9").unwrap_err().contains("not a Kafka release from 4.0"));
-    }
-
-    #[test]
-    fn an_unplayable_scenario_is_rejected_with_its_cause() {
-        for (steps, error) in [
-            ("", "no steps"),
-            ("{assign: [3]}", "partition 3 is not 0, 1 or 2"),
-            ("{settle: }", "has no value"),
-            ("settle", "needs a value"),
-            ("{asign: [0]}", "unknown variant `asign`"),
-            ("remove, resume", "step 2: `resume` and `close` need an earlier `busy`"),
-            ("{produce: {partition: 1, records: 1}}, {pause: 1}, {busy: 1}", "must follow a `produce`"),
-            ("{produce: {partition: 1, records: 2, compacted: [2]}}", "records from 0 to 1"),
-            ("compact, restart", "`compact` needs an earlier `busy`"),
-            ("{produce: {partition: 1, records: 1}}, {busy: 1}, compact", "must be `restart`"),
-            ("{deliver: commit}", "no earlier step holds `commit`"),
-            ("{hold_request: {request: fetch}}", "only `hold_response`"),
-            ("{hold_request: {request: join, partition: 0}}", "does not accept a `partition`"),
-            ("{await: exited}", "needs an earlier `close`"),
-            ("{repeat: {times: 255, steps: [{repeat: {times: 255, steps: [remove]}}]}}", "more than 1000 steps"),
-        ] {
-            let found = super::parse(&format!("{{id: group/a, title: A, steps: [{steps}]}}")).unwrap_err();
-            assert!(found.contains(error), "{found}");
-        }
     }
 }

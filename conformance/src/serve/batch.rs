@@ -47,7 +47,7 @@ pub(super) fn is_blank(record: &Record) -> bool {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Batch {
+pub struct Batch {
     /// The records as the producer wrote them. There is at least one.
     pub(super) written: Vec<Record>,
     /// The offsets that the cleaner has removed.
@@ -63,11 +63,11 @@ impl Batch {
         Self { written, removed: BTreeSet::new(), is_last_of_producer: false, has_horizon: false }
     }
 
-    pub(super) fn offsets(&self) -> Range<i64> {
+    pub fn offsets(&self) -> Range<i64> {
         self.written[0].offset.0..self.written[self.written.len() - 1].offset.next().0
     }
 
-    pub(super) fn records(&self) -> impl Iterator<Item = &Record> {
+    pub fn records(&self) -> impl Iterator<Item = &Record> {
         self.written.iter().filter(|record| !self.removed.contains(&record.offset.0))
     }
 
@@ -84,12 +84,12 @@ impl Batch {
     }
 
     /// The name of the batch's transactional or idempotent producer.
-    pub(super) fn producer(&self) -> Option<String> {
+    pub fn producer(&self) -> Option<String> {
         let idempotent = || self.is_last_of_producer.then(|| format!("idempotent {}", self.offsets().start));
         self.written[0].producer.clone().or_else(idempotent)
     }
 
-    pub(super) fn encode(&self, producer_id: Option<i64>) -> Result<Vec<u8>, BatchError> {
+    pub fn encode(&self, producer_id: Option<i64>) -> Result<Vec<u8>, BatchError> {
         let first = &self.written[0];
         let mut header = BatchHeader {
             leader_epoch: first.epoch,
@@ -161,10 +161,10 @@ fn key_of(offset: i64) -> Vec<u8> {
 
 /// A broker's response, with what the wire needs for a fetch.
 #[derive(Clone, Debug)]
-pub(super) struct Response {
-    pub(super) answer: Answer,
+pub struct Response {
+    pub answer: Answer,
     /// Whole batches. Like Kafka's, the first may start below the fetch offset.
-    pub(super) batches: Vec<Batch>,
+    pub batches: Vec<Batch>,
     pub(super) last_stable: Offset,
 }
 
@@ -221,7 +221,7 @@ pub(super) fn stuck_at(offset: i64) -> String {
 ///
 /// `appended` has the batches that the trace's producers wrote. One that lacks records is served as the cleaner leaves
 /// it. If a log is truncated inside a plain batch, or a response `may_end` inside it, each of its records is a batch.
-pub(super) fn of_trace(log: &[Record], appended: &[Vec<Record>], may_end: impl Fn(Offset) -> bool) -> Vec<Batch> {
+pub fn of_trace(log: &[Record], appended: &[Vec<Record>], may_end: impl Fn(Offset) -> bool) -> Vec<Batch> {
     let is_missing = |record: &Record| {
         let next = log.iter().position(|stored| stored.offset >= record.offset);
         next.is_some_and(|next| next > 0 && log[next].offset > record.offset && log[next].epoch >= record.epoch)

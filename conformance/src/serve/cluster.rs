@@ -18,7 +18,7 @@ const EXCHANGES_LIMIT: usize = 1000;
 
 #[derive(Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(super) struct Cluster {
+pub struct Cluster {
     pub(super) phase: Phase,
     pub(super) committed: Option<Place>,
     pub(super) experience: Experience,
@@ -50,7 +50,7 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    pub(super) fn new(script: &Script) -> Self {
+    pub fn new(script: &Script) -> Self {
         let phase = script.phases[0].clone();
         Self {
             newest_leader: phase.advertised,
@@ -73,7 +73,7 @@ impl Cluster {
         }
     }
 
-    pub(super) fn enter(&mut self, phase: &Phase) {
+    pub fn enter(&mut self, phase: &Phase) {
         match phase.start {
             Some(Start::At(committed)) => {
                 self.committed = committed;
@@ -99,7 +99,7 @@ impl Cluster {
         self.phase = phase.clone();
     }
 
-    pub(super) fn deliver_metadata(&mut self) -> Leader {
+    pub fn deliver_metadata(&mut self) -> Leader {
         self.metadata_delivered = true;
         self.phase.advertised
     }
@@ -173,7 +173,7 @@ impl Cluster {
         response
     }
 
-    pub(super) fn respond(&mut self, broker: usize, request: &Question) -> Response {
+    pub fn respond(&mut self, broker: usize, request: &Question) -> Response {
         let response = self.peek(broker, request);
         if !self.is_informed(broker, request) {
             return response.into();

@@ -9,11 +9,11 @@ use fencepost_reference::replica::message::OffsetSpec;
 pub(super) const OUT_OF_RANGE: ReadError = ReadError::Kafka(ErrorCode::OffsetOutOfRange);
 
 #[derive(Clone, Debug)]
-pub(super) struct Exchange {
+pub struct Exchange {
     pub(super) step: usize,
     pub(super) broker: BrokerName,
     pub(super) request: Question,
-    pub(super) response: Answer,
+    pub response: Answer,
 }
 
 impl Exchange {
@@ -71,7 +71,7 @@ impl Exchange {
     }
 }
 
-pub(super) fn error_of(response: &Answer) -> Option<ReadError> {
+pub fn error_of(response: &Answer) -> Option<ReadError> {
     match response {
         Answer::Fetched(Err(error)) | Answer::EpochEnd(Err(error)) | Answer::Offset(Err(error)) => Some(*error),
         _ => None,

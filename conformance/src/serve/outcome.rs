@@ -5,7 +5,7 @@ use std::fmt;
 
 /// What the consuming application experienced. Expectation lists store the displayed text, so it must not change.
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-pub(super) enum PlayResult {
+pub enum PlayResult {
     /// The application received every record of the final log once.
     Correct,
     /// The consumer lost its position, and `auto.offset.reset=earliest` made it read these offsets again.
@@ -29,10 +29,10 @@ pub(super) enum PlayResult {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Offsets(pub(super) BTreeSet<i64>);
+pub struct Offsets(pub(super) BTreeSet<i64>);
 
 impl PlayResult {
-    pub(super) fn is_safe(&self) -> bool {
+    pub fn is_safe(&self) -> bool {
         matches!(self, Self::Correct | Self::ResetToEarliest(_) | Self::ResetToLatest(_) | Self::TruncationReported(_))
     }
 }

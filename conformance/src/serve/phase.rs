@@ -13,7 +13,7 @@ use fencepost_reference::replica::divergence::{FetchPosition, check_divergence};
 use super::exchange::{OUT_OF_RANGE, refusal};
 
 #[derive(Clone, Debug)]
-pub(super) struct Phase {
+pub struct Phase {
     /// The last step of the trace that the phase covers; 0 is the setup.
     pub(super) step: usize,
     /// A broker's node id is its index here.
@@ -35,8 +35,8 @@ pub(super) struct Replica {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Leader {
-    pub(super) broker: usize,
+pub struct Leader {
+    pub broker: usize,
     pub(super) epoch: Option<LeaderEpoch>,
 }
 
@@ -73,7 +73,7 @@ impl Replica {
 
 impl Phase {
     /// The leader with the highest epoch. Its log is the one that survives.
-    pub(super) fn real_leader(&self) -> &Broker {
+    pub fn real_leader(&self) -> &Broker {
         let rank = |broker: &&Broker| {
             let view = broker.view();
             (matches!(view.role, BrokerRole::Leader { .. }), view.leader_epoch)

@@ -24,19 +24,19 @@ pub(super) trait Application {
 
 /// The result of playing a script.
 #[derive(Debug)]
-pub(super) struct Play {
+pub struct Play {
     /// The worst harm, or the safe outcome.
-    pub(super) outcome: PlayResult,
+    pub outcome: PlayResult,
     pub(super) further_harms: Vec<PlayResult>,
     /// True if the trace's decisive step has happened.
-    pub(super) is_decisive: bool,
+    pub is_decisive: bool,
     /// True if a wait for a commit timed out, although the client has committed before.
     pub(super) is_commit_late: bool,
     pub(super) last_phase: Phase,
-    pub(super) exchanges: Vec<Exchange>,
+    pub exchanges: Vec<Exchange>,
     pub(super) history: Vec<PastStep>,
     /// What the program itself did or failed to do, if that explains the outcome.
-    pub(super) cause: Option<String>,
+    pub cause: Option<String>,
 }
 
 impl Play {

@@ -20,7 +20,7 @@ use crate::targets::Fault;
 /// A client that needs more requests than this for one phase has stalled.
 const REQUESTS_LIMIT: usize = 100;
 
-pub(super) fn simulate(script: &Script, rules: Rules) -> Play {
+pub fn simulate(script: &Script, rules: Rules) -> Play {
     let setup = ClientSetup {
         rules,
         policy: rules::policy(script.configure.reset),

@@ -21,10 +21,10 @@ use crate::replay::reason::Reason;
 use crate::replay::verdict::{Failure, PastStep, Verdict};
 use crate::targets::Place;
 
-pub(super) struct Judgement {
-    pub(super) verdict: Verdict,
+pub struct Judgement {
+    pub verdict: Verdict,
     /// The outcome as the report shows it, if there is one.
-    pub(super) outcome: Option<String>,
+    pub outcome: Option<String>,
     pub(super) events: Vec<PastStep>,
     /// What the play shows of KIP-320, if it is deciding.
     pub(super) sign: Option<Sign>,
@@ -55,7 +55,7 @@ pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options:
 
 /// Judges the consumer's outcome against the reference client's. `rejected` describes a request that the brokers could
 /// not serve.
-pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
+pub fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
     let outcome = &play.outcome;
     let passed = |verdict: Verdict, remark: &str| {
         if play.is_commit_late && !play.is_decisive {

@@ -17,7 +17,7 @@ use crate::targets::driver::{Driver, DriverCommand};
 use crate::targets::implementation::Implementation;
 use crate::targets::{Abilities, Fault, Hello, Live, Settings};
 
-pub(crate) trait Subject: Sync {
+pub trait Subject: Sync {
     fn abilities(&self) -> Abilities;
 
     /// Starts a new instance. A run has one per thread, and starts another after each fault.
@@ -72,14 +72,14 @@ pub(crate) trait Subject: Sync {
 }
 
 /// One running copy of a subject.
-pub(crate) struct Instance<'a> {
+pub struct Instance<'a> {
     pub(crate) target: Box<dyn Implementation + 'a>,
     pub(crate) hello: Hello,
 }
 
 /// What a run has learned about its subject outside any test.
 #[derive(Debug, Default)]
-pub(crate) struct Account {
+pub struct Account {
     /// The names of the operations that the subject has skipped.
     pub(crate) skipped: BTreeSet<String>,
     /// The reasons why the results cannot be trusted, such as a driver that has stopped working.
@@ -89,7 +89,7 @@ pub(crate) struct Account {
 }
 
 /// The reference implementation, which runs in this process.
-pub(crate) struct BuiltIn;
+pub struct BuiltIn;
 
 impl Subject for BuiltIn {
     fn abilities(&self) -> Abilities {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Abilities {
+pub struct Abilities {
     /// Its name in sentences about its errors.
     pub(crate) kind: TargetKind,
     /// True if the replayer calls the subject's code. The subject then describes itself in `hello`, and takes steps that
@@ -33,7 +33,7 @@ pub(crate) enum TargetKind {
 
 /// The habits of a subject that works between two requests, and may respond differently to the same history.
 #[derive(Clone, Copy)]
-pub(crate) struct Live {
+pub struct Live {
     /// How long a group may take to converge.
     pub(crate) patience: Duration,
     /// True if each subscription is sent with an empty pattern.

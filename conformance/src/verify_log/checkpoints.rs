@@ -14,7 +14,7 @@ pub(super) const RECOVERY_POINT: &str = "recovery-point-offset-checkpoint";
 
 /// The files that a run has parsed. A file that the broker has replaced since then is parsed again.
 #[derive(Default)]
-pub(crate) struct Checkpoints(HashMap<PathBuf, (Stamp, Rc<Checkpoint>)>);
+pub struct Checkpoints(HashMap<PathBuf, (Stamp, Rc<Checkpoint>)>);
 
 impl Checkpoints {
     /// Returns `None` if the file does not exist.

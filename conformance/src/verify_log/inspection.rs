@@ -19,39 +19,39 @@ pub(crate) const NEVER_CHECKED: &str = "Not checked: producer snapshots, and seg
 
 /// The amount of data that was read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
-pub(super) struct Counts {
+pub struct Counts {
     /// The number of segments.
-    pub(super) segments: u64,
+    pub segments: u64,
     /// The number of batches in message format 2.
-    pub(super) batches: u64,
+    pub batches: u64,
     /// The number of batches in message formats 0 and 1.
     pub(super) old_batches: u64,
     /// The number of records.
-    pub(super) records: u64,
+    pub records: u64,
     /// The number of distinct keys below the first dirty offset.
-    pub(super) keys: u64,
+    pub keys: u64,
 }
 
 #[derive(Debug)]
-pub(crate) struct Inspection {
+pub struct Inspection {
     pub(super) directory: PathBuf,
     /// The cleaner's checkpoint. Without it, [`Check::S13`] and [`Check::N2`] are not checked.
-    pub(super) first_dirty: Option<i64>,
+    pub first_dirty: Option<i64>,
     /// The checkpointed high watermark.
     pub(super) high_watermark: Option<i64>,
     /// The offset after the last batch.
-    pub(super) log_end: i64,
+    pub log_end: i64,
     /// The first offset of the oldest open transaction.
-    pub(super) first_open: Option<i64>,
+    pub first_open: Option<i64>,
     /// The files left by an unfinished segment swap.
     pub(super) unfinished: Vec<PathBuf>,
-    pub(super) counts: Counts,
+    pub counts: Counts,
     pub(super) log_start: i64,
-    pub(super) problems: Problems,
+    pub problems: Problems,
     /// The files that could not be read.
-    pub(crate) errors: Vec<VerifyError>,
+    pub errors: Vec<VerifyError>,
     /// True if an interruption or a running broker left part of the log unread.
-    pub(super) cut_short: bool,
+    pub cut_short: bool,
 }
 
 impl Inspection {

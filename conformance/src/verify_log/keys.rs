@@ -4,18 +4,18 @@ use fencepost_reference::storage::comparison;
 
 /// A set of record keys, each with its newest offset. It takes about 20 bytes per key.
 #[derive(Debug, Default)]
-pub(super) struct Keys(comparison::Keys);
+pub struct Keys(comparison::Keys);
 
 impl Keys {
     /// Adds a committed record, and returns the newest other offset of its key. Records may come in any order, because
     /// those of a transaction count only when its marker is read.
-    pub(super) fn take(&mut self, key: &[u8], offset: i64) -> Option<i64> {
+    pub fn take(&mut self, key: &[u8], offset: i64) -> Option<i64> {
         self.0.take(key, offset)
     }
 
     /// The number of distinct keys.
     #[must_use]
-    pub(super) fn count(&self) -> usize {
+    pub fn count(&self) -> usize {
         self.0.count()
     }
 }
@@ -26,19 +26,4 @@ pub(super) fn shown(key: &[u8]) -> String {
     const SHOWN: usize = 40;
     let text: String = String::from_utf8_lossy(key).chars().take(SHOWN).flat_map(char::escape_default).collect();
     if key.len() > SHOWN { format!("`{text}...` ({} B)", key.len()) } else { format!("`{text}`") }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_duplicate_key_returns_its_newest_other_offset() {
-        let mut keys = Keys::default();
-        assert_eq!(keys.take(b"k", 3), None);
-        assert_eq!(keys.take(b"l", 1), None);
-        assert_eq!(keys.take(b"k", 5), Some(3));
-        assert_eq!(keys.take(b"k", 4), Some(5));
-        assert_eq!(keys.count(), 2);
-    }
 }

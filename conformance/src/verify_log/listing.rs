@@ -45,7 +45,7 @@ impl SegmentFile {
 }
 
 #[derive(Debug)]
-pub(super) struct Listing {
+pub struct Listing {
     pub(super) path: PathBuf,
     /// The folder with the checkpoint files.
     pub(super) parent: PathBuf,
@@ -63,13 +63,13 @@ pub(super) struct Listing {
 }
 
 impl Listing {
-    pub(super) fn read(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
+    pub fn read(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
         let listing = Self::read_any(path, checkpoints)?;
         if listing.segments.is_empty() { Err(VerifyError::NoSegments(listing.path)) } else { Ok(listing) }
     }
 
     /// As [`Self::read`], but accepts a partition that has no segment left.
-    pub(super) fn read_any(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
+    pub fn read_any(path: &Path, checkpoints: &mut Checkpoints) -> Result<Self, VerifyError> {
         let failed = |source| VerifyError::Io { path: path.to_owned(), source };
         // The checkpoints come first, so that the log of a running broker can only be ahead of them.
         let home = path_in_log_dir(path).map_err(failed)?;

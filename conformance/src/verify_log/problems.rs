@@ -12,7 +12,7 @@ const KEPT: u64 = 1000;
 /// A check of `verify-log`, in the order of the report. The ids are those of the compaction properties and findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, schemars::JsonSchema, VariantArray)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum Check {
+pub enum Check {
     Missing,
     Epochs,
     Indexes,
@@ -113,12 +113,12 @@ pub(super) struct Advice {
 }
 
 #[derive(Clone, Debug, Serialize, schemars::JsonSchema)]
-pub(super) struct Problem {
+pub struct Problem {
     #[serde(rename = "rule")]
-    pub(super) check: Check,
-    pub(super) file: PathBuf,
+    pub check: Check,
+    pub file: PathBuf,
     pub(super) position: u64,
-    pub(super) offset: Option<i64>,
+    pub offset: Option<i64>,
     pub(super) text: String,
     #[serde(flatten)]
     pub(super) advice: Advice,
@@ -131,8 +131,8 @@ impl Problem {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Problems {
-    pub(super) kept: Vec<Problem>,
+pub struct Problems {
+    pub kept: Vec<Problem>,
     counts: BTreeMap<Check, u64>,
     /// Why a check did not cover the whole log.
     unchecked: BTreeMap<Check, BTreeSet<&'static str>>,
@@ -155,7 +155,7 @@ impl Problems {
         self.counts.get(&check).copied().unwrap_or(0)
     }
 
-    pub(super) fn unchecked(&self, check: Check) -> Vec<&'static str> {
+    pub fn unchecked(&self, check: Check) -> Vec<&'static str> {
         self.unchecked.get(&check).into_iter().flatten().copied().collect()
     }
 
@@ -167,7 +167,7 @@ impl Problems {
         }
     }
 
-    pub(super) fn has_faults(&self) -> bool {
+    pub fn has_faults(&self) -> bool {
         self.kept.iter().any(|problem| problem.check.is_fault())
     }
 

@@ -26,7 +26,7 @@ const DAMAGED: &str = "part of the log is damaged";
 const PROGRESS_BYTES: u64 = 4 << 20;
 
 /// Reads every segment once and runs all checks. `progress` receives the number of bytes read so far.
-pub(super) fn scan(listing: &Listing, stop: &AtomicBool, progress: &mut dyn FnMut(u64)) -> Inspection {
+pub fn scan(listing: &Listing, stop: &AtomicBool, progress: &mut dyn FnMut(u64)) -> Inspection {
     let epochs = Epochs::read(&listing.path);
     let mut scan = Scan {
         listing,

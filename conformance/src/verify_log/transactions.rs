@@ -21,7 +21,7 @@ struct Open {
 
 /// The transaction state of a log that is read from its start.
 #[derive(Debug, Default)]
-pub(super) struct Transactions {
+pub struct Transactions {
     open: BTreeMap<i64, Open>,
     /// The non-empty ABORT markers in the current segment, as (producer id, offset).
     aborts: BTreeSet<(i64, i64)>,
@@ -35,7 +35,7 @@ impl Transactions {
     /// Adds a transactional data batch, which may be empty. Its keys are held until the transaction commits.
     ///
     /// Returns a violation if the producer's open transaction has another epoch, because its marker is then missing.
-    pub(super) fn data(
+    pub fn data(
         &mut self,
         producer: i64,
         epoch: i16,
@@ -64,7 +64,7 @@ impl Transactions {
     }
 
     /// Handles a COMMIT marker, and returns the keys and offsets of the committed records.
-    pub(super) fn commit(&mut self, producer: i64) -> Vec<(Box<[u8]>, i64)> {
+    pub fn commit(&mut self, producer: i64) -> Vec<(Box<[u8]>, i64)> {
         let Some(open) = self.open.remove(&producer) else { return Vec::new() };
         self.last_committed.extend(open.records.map(|(_, newest)| (producer, newest)));
         open.keys
@@ -85,7 +85,7 @@ impl Transactions {
 
     /// Handles an ABORT marker. `is_listed` is true if the segment's transaction index has an entry for it. Returns a
     /// violation if aborted records remain without an entry.
-    pub(super) fn abort(&mut self, producer: i64, offset: i64, is_listed: bool) -> Option<Broken> {
+    pub fn abort(&mut self, producer: i64, offset: i64, is_listed: bool) -> Option<Broken> {
         self.aborts.insert((producer, offset));
         let open = self.open.remove(&producer)?;
         (open.records.is_some() && !is_listed).then(|| {
@@ -99,7 +99,7 @@ impl Transactions {
     }
 
     /// Handles a marker that the cleaner has emptied. Returns a violation if its transaction still has a batch.
-    pub(super) fn emptied_marker(&mut self, producer: i64, offset: i64) -> Option<Broken> {
+    pub fn emptied_marker(&mut self, producer: i64, offset: i64) -> Option<Broken> {
         let open = self.open.remove(&producer)?;
         let text = format!(
             "the marker of producer {producer} at {offset} was emptied, but its transaction still has a batch at {}",
@@ -110,7 +110,7 @@ impl Transactions {
 
     /// Ends a segment. Returns a violation for each index entry (producer id, last offset) that has no ABORT marker in
     /// it.
-    pub(super) fn end_of_segment(&mut self, entries: impl Iterator<Item = (i64, i64)>) -> Vec<Broken> {
+    pub fn end_of_segment(&mut self, entries: impl Iterator<Item = (i64, i64)>) -> Vec<Broken> {
         let aborts = std::mem::take(&mut self.aborts);
         entries
             .filter(|entry| !aborts.contains(entry))
@@ -126,7 +126,7 @@ impl Transactions {
     /// Ends the log, and returns a violation for each open transaction that starts below `first_dirty`. The cleaner
     /// stops at the last stable offset, so such a transaction must have lost its marker.
     #[must_use]
-    pub(super) fn end(&self, first_dirty: Option<i64>) -> Vec<Broken> {
+    pub fn end(&self, first_dirty: Option<i64>) -> Vec<Broken> {
         let Some(first_dirty) = first_dirty else { return Vec::new() };
         let lost = self.open.iter().filter(|(_, open)| open.first < first_dirty);
         lost.map(|(producer, open)| {
@@ -155,56 +155,5 @@ impl Transactions {
     #[must_use]
     pub(super) fn has_data_from(&self, producer: i64, offset: i64) -> bool {
         self.last_data.get(&producer).is_some_and(|last| *last >= offset)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn data(transactions: &mut Transactions, producer: i64, epoch: i16, offset: i64) -> Option<Check> {
-        transactions.data(producer, epoch, (offset, offset), 1, std::iter::empty()).map(|(rule, ..)| rule)
-    }
-
-    #[test]
-    fn emptying_a_marker_before_its_data_is_removed_is_a_violation() {
-        let mut log = Transactions::default();
-        assert_eq!(data(&mut log, 7, 0, 3), None);
-        assert_eq!(log.emptied_marker(7, 4).map(|(rule, ..)| rule), Some(Check::S8));
-        assert_eq!(log.emptied_marker(7, 4), None, "a marker without data may be emptied");
-    }
-
-    #[test]
-    fn data_with_a_later_epoch_shows_that_an_open_transaction_lost_its_marker() {
-        let mut log = Transactions::default();
-        assert_eq!(data(&mut log, 7, 0, 3), None);
-        assert_eq!(data(&mut log, 7, 0, 4), None);
-        assert_eq!(data(&mut log, 7, 1, 5), Some(Check::S8));
-    }
-
-    #[test]
-    fn an_open_transaction_below_the_checkpoint_has_lost_its_marker() {
-        let mut log = Transactions::default();
-        data(&mut log, 7, 0, 3);
-        assert_eq!(log.end(Some(4)).len(), 1);
-        assert_eq!(log.end(Some(3)), []);
-        assert_eq!(log.end(None), []);
-    }
-
-    #[test]
-    fn aborted_records_need_an_index_entry_and_an_entry_needs_a_marker() {
-        let mut log = Transactions::default();
-        data(&mut log, 7, 0, 3);
-        assert_eq!(log.abort(7, 4, false).map(|(rule, ..)| rule), Some(Check::S9));
-        assert_eq!(log.end_of_segment([(7, 4)].into_iter()), []);
-        assert_eq!(log.end_of_segment([(7, 4)].into_iter()).len(), 1, "the marker was in the segment before");
-    }
-
-    #[test]
-    fn a_commit_returns_the_keys_of_its_transaction_once() {
-        let mut log = Transactions::default();
-        log.data(7, 0, (3, 3), 1, std::iter::once((Box::from(&b"k"[..]), 3)));
-        assert_eq!(log.commit(7), [(Box::from(&b"k"[..]), 3)]);
-        assert_eq!(log.commit(7), []);
     }
 }

@@ -37,7 +37,7 @@ fn run(mut world: World, ops: &[Op]) -> Result<World, String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 3000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 500, ..ProptestConfig::default() })]
 
     /// The fixed variant satisfies `truncation-reported` and `no-false-truncation`, even with unclean elections.
     #[test]

@@ -389,7 +389,7 @@ fn a_group_without_its_member_is_called_empty() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_name_tests_the_leader_epochs_of_a_broker() {
     let test = Test::new();
     assert_contains(&test.replay("KIP-101", 2), "it needs a driver with the protocol replication");
@@ -424,7 +424,7 @@ fn a_broker_is_compared_with_a_release_only_if_the_user_names_one() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_broker_without_kip_848_is_tested_by_the_commits_of_classic_groups() {
     let test = Test::new();
     let command = format!("fencepost-conformance test --bootstrap {} --protocol fencing", test.broker.address);

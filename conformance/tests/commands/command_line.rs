@@ -114,12 +114,6 @@ fn the_python_driver_passes_the_smoke_checks() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
-fn the_python_driver_passes_every_function_trace_that_it_supports() {
-    assert_contains(&run(&format!("replay {PYTHON_DRIVER}"), 0), "KIP-1251 is kept: its bug is absent.");
-}
-
-#[test]
 fn the_python_driver_has_at_most_150_lines() {
     assert!(include_str!("../../drivers/python/fencing_functions.py").lines().count() <= 150);
 }

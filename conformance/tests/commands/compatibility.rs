@@ -9,13 +9,13 @@ fn replay(arguments: &str, exit: i32) -> String {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn kafka_passes_every_protocol_and_its_bugs_are_named() {
     assert_contains(&replay("kafka-4.4 --verbose", 0), &format!("\n  {LATE_COMMIT}   Kafka 4.3 accepts"));
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_fixed_variant_passes_without_known_bugs() {
     let report = replay("kafka-4.4 'fencing/*' --variant assignment-epoch-owned", 0);
     assert!(!report.contains("known Kafka bug"), "{report}");

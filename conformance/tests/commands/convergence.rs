@@ -21,7 +21,7 @@ fn replay_on_example(selection: &str, code: &str, replacement: &str, exit: i32) 
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn outcomes_alone_decide_a_named_bug() {
     let to_high_watermark = "follower.apply(record); follower.truncate(follower.high_watermark)";
     let unchecked = EXAMPLE.replace(CHECK, "if False:");

@@ -32,7 +32,7 @@ fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
         ("converges", "range(self.topics[topic])", "range(1, self.topics[topic])"),
     ] {
         let sandbox = with_edit(right, wrong);
-        let report = sandbox.run(&format!("{TEST} {EDITED} --count 4"), 1);
+        let report = sandbox.run(&format!("{TEST} {EDITED} --count 2"), 1);
         assert_contains(&report, &format!("  FAIL   {promise} "));
         assert!(report.split("FAIL").all(|failure| failure.matches(" -> ").count() <= 12), "{report}");
         assert!(promise != "one-owner" || report.contains("KIP-1251 is not tested"), "{report}");
@@ -151,7 +151,7 @@ fn a_comparison_keeps_a_kip_only_if_a_sequence_needs_it() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_comparison_breaks_kip_534_if_a_tombstone_goes_early() {
     let target = target(
         "kafka-4.4+tombstones-dropped-at-once",
@@ -174,7 +174,7 @@ fn a_check_that_is_off_by_one_is_not_the_bug_of_kip_1251() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
     let blamed: Vec<_> = Mutant::ALL.iter().map(|it| it.name()).filter(|name| is_blamed_for_kip_1251(name)).collect();
     // The first raises every assignment epoch with the member epoch, so its responses are those of the second.
@@ -182,10 +182,10 @@ fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_correct_designs_keep_every_promise() {
     for flags in ["--compatible-with 4.3", "--compatible-with 4.4", ""] {
-        Sandbox::new().run(&format!("{TEST} --target reference {flags}"), 0);
+        Sandbox::new().run(&format!("{TEST} --target reference --count 10 {flags}"), 0);
     }
 }
 

@@ -25,7 +25,7 @@ fn each_named_protocol_needs_a_compared_trace() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn without_a_selection_each_claimed_protocol_needs_one() {
     let sandbox = Sandbox::new();
     let line = format!("fencepost-conformance replay --target 'python3 faulty.py only {PASSING}'");
@@ -36,7 +36,7 @@ fn without_a_selection_each_claimed_protocol_needs_one() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_partial_driver_passes_although_it_declines_most_traces() {
     assert_contains(&Sandbox::new().run(&format!("{PARTIAL} --format json"), 0), "\"kind\": \"declined\"");
 }

@@ -14,7 +14,7 @@ fn replay(arguments: &str, design: &str, hello: &Value, exit: i32) -> String {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_later_design_passes_the_test_of_an_old_bug_beside_its_counterexample() {
     for kinds in [&["wire"][..], &["wire", "state"]] {
         let hello = json!({ "kinds": kinds });

@@ -3,7 +3,7 @@
 use crate::sandbox::{Sandbox, assert_contains};
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_planted_mutant_is_found_shrunk_and_saved() {
     for (mutant, max_steps) in [
         ("abort-commits", 3),
@@ -23,7 +23,7 @@ fn a_planted_mutant_is_found_shrunk_and_saved() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn an_edited_trace_is_kept() {
     let sandbox = Sandbox::new();
     let fuzz = "fencepost-conformance fuzz --mutant abort-commits --out new";

@@ -6,7 +6,7 @@ use fencepost_conformance::testing::Cli;
 use crate::sandbox::Sandbox;
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn every_help_example_succeeds() {
     let sandbox = Sandbox::new();
     sandbox.write("driver.py", include_str!("../../drivers/python/fencing_functions.py"));

@@ -10,60 +10,93 @@ fn replay(arguments: &str, design: &'static str, hello: &Value, exit: i32) -> St
     Sandbox::new().run(&format!("fencepost-conformance replay {arguments} {}", target(design, hello)), exit)
 }
 
+/// The kinds of a driver.
+type Kinds = &'static [&'static str];
+
+const FUNCTIONS: Kinds = &["function"];
+const WIRE: Kinds = &["wire"];
+const WIRE_AND_STATE: Kinds = &["wire", "state"];
+
+/// A KIP in one protocol, with a design that keeps it and designs that break it.
+struct Kip {
+    name: &'static str,
+    protocol: &'static str,
+    right: &'static str,
+    wrong: &'static [&'static str],
+}
+
+const KIP_101: Kip = Kip { name: "KIP-101", protocol: "replication", right: "kafka-4.4", wrong: &["high-watermark"] };
+const KIP_279: Kip = Kip { name: "KIP-279", wrong: &["kip-101", "kafka-4.4+own-epochs-ignored"], ..KIP_101 };
+const KIP_320_BROKER: Kip = Kip { name: "KIP-320", wrong: &["kafka-4.4+requests-not-fenced"], ..KIP_101 };
+const KIP_320_CONSUMER: Kip = Kip { name: "KIP-320", protocol: "consumer", right: "kip-320", wrong: &["no-epoch"] };
+const KIP_534: Kip = Kip {
+    name: "KIP-534",
+    protocol: "compaction",
+    right: "kafka-4.4",
+    wrong: &["kafka-4.4+tombstone-ignores-horizon"],
+};
+const KIP_1251: Kip = Kip { name: "KIP-1251", protocol: "fencing", right: "kafka-4.4", wrong: &["kafka-4.2"] };
+
 #[track_caller]
-fn every_kind_decides(name: &str, protocol: &str, right: &'static str, wrong: &[&'static str]) {
-    for kinds in [&["function"][..], &["wire"], &["wire", "state"]] {
-        let hello = json!({ "kinds": kinds, "protocols": [protocol] });
-        // No function truncates to the high watermark, or renews a horizon.
-        if kinds == ["function"] && matches!(name, "KIP-101" | "KIP-534") {
-            assert_contains(&replay(name, right, &hello, 2), "could decide it");
-            continue;
-        }
-        assert_contains(&replay(name, right, &hello, 0), &format!("{name} is kept"));
-        for design in wrong {
-            assert_contains(&replay(name, design, &hello, 1), &format!("{name} is broken"));
-        }
+fn assert_decided(kip: &Kip, kinds: Kinds) {
+    let Kip { name, protocol, right, wrong } = *kip;
+    let hello = json!({ "kinds": kinds, "protocols": [protocol] });
+    assert_contains(&replay(name, right, &hello, 0), &format!("{name} is kept"));
+    for design in wrong {
+        assert_contains(&replay(name, design, &hello, 1), &format!("{name} is broken"));
     }
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn kip_101_is_decided() {
-    every_kind_decides("KIP-101", "replication", "kafka-4.4", &["high-watermark"]);
+    assert_decided(&KIP_101, WIRE);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn kip_279_is_decided() {
-    every_kind_decides("KIP-279", "replication", "kafka-4.4", &["kip-101", "kafka-4.4+own-epochs-ignored"]);
+    assert_decided(&KIP_279, FUNCTIONS);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn kip_320_is_decided_for_a_broker() {
-    every_kind_decides("KIP-320", "replication", "kafka-4.4", &["kafka-4.4+requests-not-fenced"]);
+    assert_decided(&KIP_320_BROKER, FUNCTIONS);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn kip_320_is_decided_for_a_consumer() {
-    every_kind_decides("KIP-320", "consumer", "kip-320", &["no-epoch"]);
+    assert_decided(&KIP_320_CONSUMER, FUNCTIONS);
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn kip_534_is_decided() {
-    every_kind_decides("KIP-534", "compaction", "kafka-4.4", &["kafka-4.4+tombstone-ignores-horizon"]);
-    for kinds in [&["wire"][..], &["wire", "state"]] {
-        for name in ["KAFKA-4545", "KAFKA-8522"] {
-            replay(name, "segment-mtime", &json!({ "kinds": kinds, "protocols": ["compaction"] }), 1);
-        }
-    }
+    assert_decided(&KIP_534, WIRE);
 }
 
 #[test]
 fn kip_1251_is_decided() {
-    every_kind_decides("KIP-1251", "fencing", "kafka-4.4", &["kafka-4.2"]);
+    for kinds in [FUNCTIONS, WIRE, WIRE_AND_STATE] {
+        assert_decided(&KIP_1251, kinds);
+    }
+}
+
+#[test]
+#[ignore = "runs in the release pass"]
+fn the_other_kinds_of_driver_decide_each_kip() {
+    for kip in [KIP_279, KIP_320_BROKER, KIP_320_CONSUMER] {
+        assert_decided(&kip, WIRE);
+        assert_decided(&kip, WIRE_AND_STATE);
+    }
+    for kip in [KIP_101, KIP_534] {
+        assert_decided(&kip, WIRE_AND_STATE);
+        // No function truncates to the high watermark, or renews a horizon.
+        let hello = json!({ "kinds": FUNCTIONS, "protocols": [kip.protocol] });
+        assert_contains(&replay(kip.name, kip.right, &hello, 2), "could decide it");
+    }
+    for kinds in [WIRE, WIRE_AND_STATE] {
+        for name in ["KAFKA-4545", "KAFKA-8522"] {
+            replay(name, "segment-mtime", &json!({ "kinds": kinds, "protocols": ["compaction"] }), 1);
+        }
+    }
 }
 
 #[test]
@@ -90,7 +123,7 @@ fn a_consumers_empty_response_equals_none() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn kip_320_is_decided_by_responses_alone() {
     for (protocol, features, right, wrong) in [
         ("replication", &["cluster"][..], "kafka-4.4", "kafka-4.4+requests-not-fenced"),
@@ -143,7 +176,7 @@ fn a_likeness_needs_equal_responses() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn another_bug_fails_a_name_without_blame() {
     for (name, protocol, design) in [
         ("KIP-279", "replication", "kafka-4.4+reply-has-raised-high-watermark"),

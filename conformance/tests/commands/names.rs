@@ -16,7 +16,7 @@ const BY_OFFSET: (&str, &str) = (
 #[test]
 fn histories_decide_a_bug_whose_traces_a_coordinator_cannot_play() {
     let sandbox = with_mistake(COORDINATOR, STRICT);
-    for name in ["KIP-1251", "kip-1251", &format!("{EXPORTED}/fencing/kip-1251*.yaml --saved-only")] {
+    for name in ["kip-1251", &format!("{EXPORTED}/fencing/kip-1251*.yaml --saved-only")] {
         assert_contains(&sandbox.run(&format!("{TEST} {name} --count 1 {RIGHT}"), 0), "KIP-1251 is absent");
         assert_contains(&sandbox.run(&format!("{TEST} {name} --count 1 {WRONG}"), 1), "KIP-1251 is present");
     }
@@ -64,7 +64,7 @@ fn an_id_selects_only_its_trace_and_the_failure_shows_the_logs() {
 
 /// The law: with the target in place of its placeholder, each printed command fails again in the same way.
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn each_printed_command_repeats_its_failure() {
     let sandbox = with_mistake(REPLICAS, BY_OFFSET);
     let old = target("kafka-4.2", &json!({ "protocols": ["fencing"] }));

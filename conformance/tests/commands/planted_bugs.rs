@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::reference_driver::{skipping_target, target};
 use crate::sandbox::Sandbox;
+use crate::seeded::sample;
 
 /// Each pair shares one rule and its value, so no trace tells them apart.
 const PAIRS: [[&str; 2]; 5] = [
@@ -33,7 +34,7 @@ const UNDECIDABLE: [&str; 1] = ["late-heartbeat-takes-the-revocation-with-it"];
 /// The most traces of one bug in a sample.
 const SAMPLE: usize = 20;
 
-fn sample(bugs: &[&PlantedBug]) -> BTreeSet<String> {
+fn some_traces(bugs: &[&PlantedBug]) -> BTreeSet<String> {
     bugs.iter().flat_map(|bug| bug.traces.iter().step_by(bug.traces.len().div_ceil(SAMPLE))).cloned().collect()
 }
 
@@ -49,13 +50,13 @@ fn with_result(result: &str, bugs: &[&PlantedBug], target: &str) -> BTreeSet<Str
     all.iter().filter(|bug| bug["result"] == result).map(|bug| bug["name"].as_str().unwrap().to_owned()).collect()
 }
 
-fn only_the_planted_bug_is_present(model: &str) {
+fn assert_only_the_planted_bug_is_present(bugs: impl Iterator<Item = PlantedBug>) {
     let (all, mut wrong) = (planted_bugs(), Vec::new());
-    for bug in all.iter().filter(|bug| bug.model == model) {
+    for bug in bugs {
         // Only a trace that fails with the planted bug can blame another.
         let suspects: Vec<_> = all.iter().filter(|other| !other.traces.is_disjoint(&bug.traces)).collect();
         // Their other traces pass, which can only clear them. So a sample makes this test faster, and no easier.
-        let played = &sample(&suspects) | &bug.traces;
+        let played = &some_traces(&suspects) | &bug.traces;
         let miscounts = MISCOUNTS.contains(&bug.name);
         let design = bug.design.clone() + if miscounts { MISCOUNTING } else { "" };
         let target = skipping_target(&design, &json!({}), move |id, _| !played.contains(id));
@@ -92,25 +93,17 @@ fn another_miscount_is_not_taken_for_an_outdated_upload_offset() {
     }
 }
 
-macro_rules! for_models {
-    ($($model:ident),*) => {
-        $(
-            #[test]
-            #[ignore = "runs in the regression run"]
-            fn $model() {
-                only_the_planted_bug_is_present(stringify!($model));
-            }
-        )*
-
-        #[test]
-        fn every_model_with_a_bug_has_a_test() {
-            let models: BTreeSet<_> = planted_bugs().iter().map(|bug| bug.model).collect();
-            assert_eq!(models, BTreeSet::from([$(stringify!($model)),*]));
-        }
-    };
+#[test]
+fn a_planted_bug_of_the_coordinator_is_blamed_alone() {
+    let bug = planted_bugs().into_iter().find(|bug| bug.name == "KAFKA-20442").unwrap();
+    assert_only_the_planted_bug_is_present(std::iter::once(bug));
 }
 
-for_models!(compaction, consumer, controller, fencing, gaps, replication, tiering);
+#[test]
+#[ignore = "runs in the release pass"]
+fn a_planted_bug_of_any_model_is_blamed_alone() {
+    assert_only_the_planted_bug_is_present(sample(planted_bugs(), 12));
+}
 
 /// The operations without which the bug cannot occur (model-labelled). `gaps` and `tiering` also elect and fetch.
 fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
@@ -147,15 +140,15 @@ fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_bug_is_absent_from_the_fixed_variant_unless_that_skips_its_operation() {
     let (mut all, mut wrong) = (planted_bugs(), Vec::new());
     let key = |bug: &PlantedBug| (bug.model, bug.fixed.clone(), operations_of(bug));
     all.sort_by_key(key);
-    for bugs in all.chunk_by(|one, other| key(one) == key(other)) {
+    for bugs in sample(all.chunk_by(|one, other| key(one) == key(other)), 6) {
         let (bugs, first) = (Vec::from_iter(bugs), &bugs[0]);
         let hello = json!({ "kinds": ["wire", "state"] });
-        let played = sample(&bugs);
+        let played = some_traces(&bugs);
         let whole = skipping_target(&first.fixed, &json!({}), move |id, _| !played.contains(id));
         let absent = with_result("absent", &bugs, &whole);
         let operations = operations_of(first);

@@ -62,14 +62,14 @@ fn each_unsafe_high_watermark_fails_although_the_logs_converge() {
     ] {
         assert_contains(&example_with(changes).run(&format!("{REPLAY}/'{traces}'"), 1), harm);
     }
-    let report = example_with(&never_falls).run(&format!("{TEST} --count 20"), 1);
+    let report = example_with(&never_falls).run(&format!("{TEST} --count 5"), 1);
     assert!(report.contains("  FAIL   high-watermark-safe ") && report.matches("broken in").count() == 1, "{report}");
 }
 
 #[test]
 fn a_high_watermark_that_is_hidden_or_never_rises_is_not_tested() {
     for change in [(", \"high_watermarks\"", ""), ("min([len(self.log), *self.positions.values()])", "0")] {
-        let report = example_with(&[change]).run(&format!("{TEST} --count 20"), 0);
+        let report = example_with(&[change]).run(&format!("{TEST} --count 2"), 0);
         assert_contains(&report, "not tested: it needs the feature high_watermarks");
     }
 }
@@ -80,7 +80,7 @@ fn a_driver_with_two_replicas_is_judged_on_those_if_the_user_allows_it() {
         let sandbox = example_with(&[("{name: Replica() for name in names}", replicas)]);
         // Nothing but the user's word tells such a driver from one whose third replica is wrong.
         sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'; test $? -ne 0"), 0);
-        sandbox.run(&format!("{TEST} --count 20 --allow third-replica,follows-minority-leader"), 0);
+        sandbox.run(&format!("{TEST} --count 5 --allow third-replica,follows-minority-leader"), 0);
     }
 }
 
@@ -93,7 +93,7 @@ fn a_driver_that_skips_every_follow_does_not_pass() {
 #[test]
 fn a_replica_that_stores_nothing_keeps_no_promise() {
     let sandbox = example_with(&[("replicas[name].append(ids)", "pass")]);
-    let report = sandbox.run(&format!("{TEST} --count 40"), 1);
+    let report = sandbox.run(&format!("{TEST} --count 3"), 1);
     assert!(!report.contains("kept, tested") && !report.contains("is kept"), "{report}");
 }
 

@@ -191,7 +191,7 @@ fn text_from_a_driver_stays_text() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn markdown_fits_a_github_summary_and_shows_failures_first() {
     let sandbox = Sandbox::new();
     let markdown = sandbox.replay("huge", "--format markdown", 1);

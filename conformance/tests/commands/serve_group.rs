@@ -22,7 +22,7 @@ fn a_correct_member_passes_under_both_protocols() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn each_rule_fails_on_its_planted_bug() {
     let cases = [
         (
@@ -103,7 +103,7 @@ fn every_report_counts_the_repeats_that_pass_only_with_seeks() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_released_list_accepts_a_commit_that_is_too_low_under_its_former_outcome() {
     let sandbox = Sandbox::new();
     let message = "outcome: expected correct, got released a partition without committing";

@@ -169,7 +169,7 @@ fn a_protocol_that_no_judge_fits_does_not_pass() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_varied_inputs_catch_a_coordinators_mistakes() {
     let keeps = "if partition in {*share, *owned}}";
     for (promise, mistake) in [
@@ -196,14 +196,14 @@ fn the_varied_inputs_catch_a_coordinators_mistakes() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_leader_that_commits_what_it_has_only_sent_fails() {
     let mistake = ("leader.positions[name] = len(self.log)", "leader.positions[name] = len(leader.log)");
     assert_is_caught(REPLICAS, mistake, 10, "high-watermark-safe");
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_edges_catch_a_logs_mistakes() {
     for (promise, mistake) in [
         ("retention-honoured", ("self.now) + self.retention", "self.now) + self.retention % 2**31")),
@@ -220,7 +220,7 @@ fn the_edges_catch_a_logs_mistakes() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_retention_in_the_wrong_unit_fails_without_the_blame_for_kafka_8522() {
     let sandbox = with_mistake(LOG, ("self.now) + self.retention", "self.now) + self.retention * 1000"));
     let report = sandbox.run(&format!("fencepost-conformance replay --protocol compaction {WRONG}"), 1);
@@ -228,7 +228,7 @@ fn a_retention_in_the_wrong_unit_fails_without_the_blame_for_kafka_8522() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_examples_pass_with_default_options() {
     for driver in [
         "drivers/python/coordinator",
@@ -253,7 +253,7 @@ fn the_reference_starts_with_the_result_of_a_named_bug() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_truncated_marker_must_open_its_transaction_again() {
     let log = LOG.replace("set(sys.argv[1:])", "{'truncates'}");
     assert_is_caught(&log, ("it.decided_at >= offset:", "it.decided_at > offset:"), 12, "reads-are-exact");

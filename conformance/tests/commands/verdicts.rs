@@ -85,8 +85,9 @@ fn a_target_that_does_nothing_passes_no_trace() {
             Document::Replication(_) => &mut ReplicationOnly(Useless::default()),
             Document::Consumer(_) => &mut ConsumerOnly(Useless::default()),
         };
+        let has_places = matches!(fixture.document, Document::Replication(_) | Document::Consumer(_));
         for hello in &hellos {
-            for only in places.iter().map(Some).chain([None]) {
+            for only in places.iter().filter(|_| has_places).map(Some).chain([None]) {
                 let settings = Settings { only, ..Settings::default() };
                 let replay = replay_document(&fixture.document, hello, target, settings);
                 assert_ne!(replay.verdict, Verdict::Passed, "{} with {:?} at {only:?}", fixture.id(), hello.kinds);

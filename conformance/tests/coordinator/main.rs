@@ -1,8 +1,10 @@
 //! Tests of the group coordinator.
 
+mod assignor;
 mod classic_groups;
 mod durability;
 mod group;
+mod invariants;
 mod members;
 mod mutants;
 mod properties;

@@ -7,6 +7,7 @@ mod cluster;
 mod disk;
 mod following;
 mod future;
+mod invariants;
 mod isr;
 mod leading;
 mod mutants;

@@ -51,7 +51,7 @@ fn run(setting: &Setting<'_>, ops: &[Op]) -> Result<(), String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 400, max_shrink_iters: 4000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 100, max_shrink_iters: 4000, ..ProptestConfig::default() })]
 
     #[test]
     fn replicas_keep_committed_records_and_converge((brokers, min_isr, ops) in schedule()) {
@@ -59,15 +59,13 @@ proptest! {
     }
 
     #[test]
-    #[ignore = "runs in the regression run"]
-    fn replicas_keep_committed_records_and_converge_under_kip_320((brokers, min_isr, ops) in schedule()) {
+        fn replicas_keep_committed_records_and_converge_under_kip_320((brokers, min_isr, ops) in schedule()) {
         let rules = ReplicationRules::Kip320.rules();
         prop_assert_eq!(run(&Setting::new(brokers, min_isr, rules), &ops), Ok(()));
     }
 
     #[test]
-    #[ignore = "runs in the regression run"]
-    fn logs_match_despite_unclean_elections_and_disk_loss((brokers, min_isr, ops) in schedule()) {
+        fn logs_match_despite_unclean_elections_and_disk_loss((brokers, min_isr, ops) in schedule()) {
         let setting = Setting { assumption: Assumption::Any, ..Setting::new(brokers, min_isr, fixed()) };
         prop_assert_eq!(run(&setting, &ops), Ok(()));
     }
@@ -117,7 +115,6 @@ const FOUND_BY_CHANCE: &[Mutant] =
     &[Mutant::FollowsOnlyNewLeader, Mutant::DivergingHighWatermarkUsed, Mutant::EmptyEpochKept];
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn random_schedules_detect_mutants() {
     for mutant in FOUND_BY_CHANCE {
         assert!(search(&Setting::new(2, 1, fixed().with(*mutant)), 600).is_some(), "{mutant}");

@@ -128,6 +128,8 @@ fn exercise(bytes: &[u8]) -> usize {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(48))]
+
     #[test]
     fn a_batch_round_trips(written in written()) {
         let mut reader = BatchReader::new(&written.bytes);

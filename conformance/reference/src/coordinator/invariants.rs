@@ -53,25 +53,7 @@ impl ConsumerGroup {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::coordinator::{Config, Mutant, Rules};
-
-    fn with_a_needless_second_state(rules: Rules) -> Coordinator {
-        let mut coordinator = Coordinator::new(rules, Config::default());
-        coordinator.replicated = Some(coordinator.state.clone());
-        coordinator
-    }
-
-    #[test]
-    #[should_panic = "only an unreplicated tail needs a second state"]
-    fn a_broken_invariant_panics() {
-        with_a_needless_second_state(Rules::default()).validate();
-    }
-
-    #[test]
-    fn a_mutant_may_break_an_invariant() {
-        with_a_needless_second_state(Rules::default().with(Mutant::TransactionNotVerified)).validate();
-    }
+/// Breaks an invariant for a test: the coordinator gets a second state, although its whole log is replicated.
+pub fn add_second_state(coordinator: &mut Coordinator) {
+    coordinator.replicated = Some(coordinator.state.clone());
 }

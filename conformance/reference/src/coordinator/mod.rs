@@ -32,7 +32,7 @@
 //! The coordinator has no clock, randomness or threads. The caller supplies ids and the current time. [`Rules`] holds
 //! the differences between releases, and a [`Mutant`] plants a bug.
 
-mod assignor;
+pub(crate) mod assignor;
 mod classic;
 pub mod classic_group;
 pub mod commit_check;
@@ -46,7 +46,7 @@ mod error;
 mod expiry;
 mod group;
 mod heartbeat;
-mod invariants;
+pub(crate) mod invariants;
 mod leave;
 pub mod log;
 mod machine;

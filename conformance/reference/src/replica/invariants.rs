@@ -1,6 +1,8 @@
 //! The invariants of a running broker. They hold in every variant, whatever metadata and messages a trace supplies.
 
+use super::broker::Broker;
 use super::process::Process;
+use crate::storage::names::Offset;
 
 impl Process {
     pub(super) fn validate(&self) {
@@ -30,5 +32,12 @@ impl Process {
         if let Some(pending) = leading.isr.pending() {
             assert_eq!(pending.request.leader_epoch, self.leader_epoch, "an ISR change outlived its leader epoch");
         }
+    }
+}
+
+/// Lets a test break an invariant of a running broker.
+pub fn force_high_watermark(broker: &mut Broker, offset: Offset) {
+    if let Ok(process) = broker.process() {
+        process.log.force_high_watermark(offset);
     }
 }

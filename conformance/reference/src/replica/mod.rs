@@ -47,7 +47,7 @@ mod following;
 mod future;
 pub mod gaps;
 pub mod high_watermark;
-mod invariants;
+pub(crate) mod invariants;
 pub mod isr;
 mod leading;
 mod list_offsets;

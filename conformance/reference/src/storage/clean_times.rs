@@ -29,12 +29,12 @@ pub static NOTHING_KNOWN: CleanTimes = CleanTimes { pairs: Vec::new() };
 impl CleanTimes {
     /// Returns when `offset` was cleaned, or `None` if no recorded round passed it.
     #[must_use]
-    pub(crate) fn since(&self, offset: Offset) -> Option<Millis> {
+    pub fn since(&self, offset: Offset) -> Option<Millis> {
         self.pairs.iter().find(|(end, _)| offset < *end).map(|(_, time)| *time)
     }
 
     /// Records that a round that started at `time` cleaned everything below `end`.
-    pub(crate) fn add(&mut self, end: Offset, time: Millis, removal: Removal) {
+    pub fn add(&mut self, end: Offset, time: Millis, removal: Removal) {
         match removal {
             Removal::CheckpointPair => self.pairs = vec![(end, time)],
             Removal::CheckpointList if self.pairs.last().is_none_or(|(last, _)| *last < end) => {
@@ -77,23 +77,5 @@ impl CleanTimes {
     pub(crate) fn write(&self, fs: &dyn FileSystem, directory: &Path) -> Result<(), LogError> {
         let lines = self.pairs.iter().map(|(end, time)| format!("{end} {time}"));
         write_lines(fs, &Self::path(directory), lines)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_single_pair_restarts_the_retention_and_a_list_keeps_the_first_time() {
-        let mut pair = CleanTimes::default();
-        let mut list = CleanTimes::default();
-        for (end, time) in [(3, 10), (5, 20)] {
-            pair.add(Offset(end), Millis(time), Removal::CheckpointPair);
-            list.add(Offset(end), Millis(time), Removal::CheckpointList);
-        }
-        assert_eq!((pair.since(Offset(2)), list.since(Offset(2))), (Some(Millis(20)), Some(Millis(10))));
-        assert_eq!((pair.since(Offset(4)), list.since(Offset(4))), (Some(Millis(20)), Some(Millis(20))));
-        assert_eq!((pair.since(Offset(5)), list.since(Offset(5))), (None, None));
     }
 }

@@ -64,7 +64,7 @@ pub mod retention;
 pub mod round;
 pub mod rules;
 pub mod transaction_tracker;
-mod varint;
+pub(crate) mod varint;
 
 // The log on disk.
 pub mod checkpoint;

@@ -10,7 +10,7 @@ pub(crate) const MAX_VARLONG_BYTES: usize = 10;
 
 /// A read position in a byte slice.
 #[derive(Debug, Clone)]
-pub(crate) struct Cursor<'a> {
+pub struct Cursor<'a> {
     bytes: &'a [u8],
     position: usize,
 }
@@ -18,7 +18,7 @@ pub(crate) struct Cursor<'a> {
 impl<'a> Cursor<'a> {
     /// Creates a cursor at the start of `bytes`.
     #[must_use]
-    pub(crate) const fn new(bytes: &'a [u8]) -> Self {
+    pub const fn new(bytes: &'a [u8]) -> Self {
         Self { bytes, position: 0 }
     }
 
@@ -82,7 +82,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a 32-bit zig-zag varint. Like Kafka, this accepts encodings that are longer than necessary.
-    pub(crate) fn varint(&mut self) -> Result<i32, BatchError> {
+    pub fn varint(&mut self) -> Result<i32, BatchError> {
         let raw = self.groups(MAX_VARINT_BYTES)?;
         // Kafka silently drops the bits of the fifth byte that do not fit in 32 bits.
         let raw = u32::try_from(raw & u64::from(u32::MAX)).unwrap_or_default();
@@ -90,7 +90,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a 64-bit zig-zag varint.
-    pub(crate) fn varlong(&mut self) -> Result<i64, BatchError> {
+    pub fn varlong(&mut self) -> Result<i64, BatchError> {
         let raw = self.groups(MAX_VARLONG_BYTES)?;
         Ok((raw >> 1).cast_signed() ^ -((raw & 1).cast_signed()))
     }
@@ -125,24 +125,24 @@ impl<'a> Cursor<'a> {
 }
 
 /// Appends a 32-bit zig-zag varint.
-pub(crate) fn put_varint(out: &mut Vec<u8>, number: i32) {
+pub fn put_varint(out: &mut Vec<u8>, number: i32) {
     put_groups(out, zig_zag(i64::from(number)));
 }
 
 /// Appends a 64-bit zig-zag varint.
-pub(crate) fn put_varlong(out: &mut Vec<u8>, number: i64) {
+pub fn put_varlong(out: &mut Vec<u8>, number: i64) {
     put_groups(out, zig_zag(number));
 }
 
 /// The number of bytes that [`put_varint`] would append.
 #[must_use]
-pub(crate) const fn varint_bytes(number: i32) -> usize {
+pub const fn varint_bytes(number: i32) -> usize {
     varlong_bytes(number as i64)
 }
 
 /// The number of bytes that [`put_varlong`] would append.
 #[must_use]
-pub(crate) const fn varlong_bytes(number: i64) -> usize {
+pub const fn varlong_bytes(number: i64) -> usize {
     let bits = zig_zag(number).bit_width();
     if bits == 0 { 1 } else { bits.div_ceil(7) as usize }
 }
@@ -159,54 +159,4 @@ fn put_groups(out: &mut Vec<u8>, mut raw: u64) {
         raw >>= 7;
     }
     out.push(u8::try_from(raw).unwrap_or_default());
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn varints_match_the_protocol_buffers_encoding() {
-        for (number, bytes) in [
-            (0, "00"),
-            (-1, "01"),
-            (1, "02"),
-            (-64, "7f"),
-            (64, "8001"),
-            (i64::from(i32::MAX), "feffffff0f"),
-            (i64::from(i32::MIN), "ffffffff0f"),
-        ] {
-            let mut out = Vec::new();
-            put_varint(&mut out, i32::try_from(number).unwrap());
-            assert_eq!(hex(&out), bytes);
-            assert_eq!(varint_bytes(i32::try_from(number).unwrap()), out.len());
-            assert_eq!(i64::from(Cursor::new(&out).varint().unwrap()), number);
-            let mut long = Vec::new();
-            put_varlong(&mut long, number);
-            assert_eq!(long, out);
-        }
-        for (number, bytes) in [(i64::MAX, "feffffffffffffffff01"), (i64::MIN, "ffffffffffffffffff01")] {
-            let mut out = Vec::new();
-            put_varlong(&mut out, number);
-            assert_eq!(hex(&out), bytes);
-            assert_eq!(varlong_bytes(number), out.len());
-            assert_eq!(Cursor::new(&out).varlong().unwrap(), number);
-        }
-    }
-
-    #[test]
-    fn an_unterminated_varint_is_an_error_at_its_first_byte() {
-        let error = Cursor::new(&[0x80; 11]).varint().unwrap_err();
-        assert_eq!((error.position, error.fault), (0, Fault::LongVarint(5)));
-        assert_eq!(Cursor::new(&[0x80; 11]).varlong().unwrap_err().fault, Fault::LongVarint(10));
-        assert_eq!(Cursor::new(&[0x80]).varint().unwrap_err().fault, Fault::Truncated { needed: 1, left: 0 });
-    }
-
-    fn hex(bytes: &[u8]) -> String {
-        use std::fmt::Write as _;
-        bytes.iter().fold(String::new(), |mut text, byte| {
-            let _ = write!(text, "{byte:02x}");
-            text
-        })
-    }
 }

@@ -11,7 +11,7 @@ enum Token {
 }
 
 /// Returns the option `wanted` from a JAAS entry `MODULE FLAG name="value" ...;`. If it repeats, the last value counts.
-pub(super) fn option(jaas: &str, wanted: &str) -> Option<String> {
+pub fn option(jaas: &str, wanted: &str) -> Option<String> {
     let tokens = tokens(jaas)?;
     let entry = tokens.split(|token| *token == Token::Semicolon).next()?;
     let mut found = None;
@@ -83,22 +83,4 @@ fn escape(characters: &mut Peekable<Chars<'_>>) -> Option<char> {
         }
         other => other,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn values_are_read_as_kafka_reads_them() {
-        for (options, password) in [
-            (r#"username="u" password="a b;=\"c";"#, Some("a b;=\"c")),
-            ("password = 'p==' username = u ;", Some("p==")),
-            (r"password='a\\b\'\$\t\101\477';", Some("a\\b'$\tA'7")),
-            (r#"serviceName="" password="p";"#, Some("p")),
-            (r#"password="old" /* password="x" */ password=#new$; // password="y""#, Some("#new$")),
-            (r#"username="password=x";"#, None),
-            (r#"password="unclosed;"#, None),
-        ] {
-            assert_eq!(super::option(&format!("Module required {options}"), "password").as_deref(), password);
-        }
-    }
 }

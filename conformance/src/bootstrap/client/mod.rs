@@ -1,15 +1,15 @@
 //! A small blocking Kafka client: version negotiation, routing, throttling, and retries for set-up requests.
 
 mod connection;
-pub(super) mod error;
-mod jaas;
+pub(crate) mod error;
+pub(crate) mod jaas;
 mod properties;
 pub(super) mod response;
 mod sasl;
 mod tls;
 mod versions;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::io::{self, Write};
 use std::ops::RangeInclusive;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,6 +17,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use fencepost_fixtures::program::printable;
+use indexmap::IndexMap;
 use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
 use kafka_protocol::messages::{
     ApiVersionsRequest, BrokerId, FindCoordinatorRequest, MetadataRequest, MetadataResponse,
@@ -60,7 +61,7 @@ pub(crate) struct Client {
     retry_timeout: Duration,
     cancelled: Arc<AtomicBool>,
     is_cleaning_up: bool,
-    idle: Arc<Mutex<BTreeMap<Address, Vec<Connection>>>>,
+    idle: Arc<Mutex<IndexMap<Address, Vec<Connection>>>>,
     /// The errors that have outlasted `retry_timeout`.
     persistent: Arc<Mutex<BTreeSet<String>>>,
     invalid: versions::Invalid,
@@ -274,17 +275,21 @@ impl Client {
             result
         });
         if let Err(error @ Error::Fault(_)) = &result {
-            if error.is_disconnect() {
-                // The broker has probably closed the other connections too.
-                lock(&self.idle).remove(broker);
-            }
-            if error.is_unreachable() {
-                lock(&self.known).make_contiguous().sort_by_key(|address| address == broker);
-            }
+            self.note_fault(broker, error);
             // An interruption shortens the wait for a response, which is no fault of the broker.
             self.check_cancelled()?;
         }
         result
+    }
+
+    fn note_fault(&self, broker: &str, error: &Error) {
+        if error.is_disconnect() {
+            // The broker has probably closed the other connections too.
+            lock(&self.idle).swap_remove(broker);
+        }
+        if error.is_unreachable() {
+            lock(&self.known).make_contiguous().sort_by_key(|address| address == broker);
+        }
     }
 
     fn open(&self, broker: &str) -> Result<Connection> {

@@ -11,7 +11,7 @@ const MESSAGE_LIMIT: usize = 300;
 
 /// A request that was sent. It is displayed as in `Fetch v13`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Exchange {
+pub struct Exchange {
     key: i16,
     version: i16,
     /// The `error_message` of the response.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::names::{Epoch, InstanceName, MemberName, TopicPartition};
+use indexmap::IndexMap;
 use kafka_protocol::messages::TopicName;
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
@@ -25,9 +26,9 @@ pub(super) struct Names {
     target_epochs: BTreeMap<i32, i32>,
     /// The broker's value for each epoch that a member received. Before Kafka 4.2, it can lie between two target
     /// assignment epochs.
-    member_epochs: BTreeMap<(MemberName, Epoch), i32>,
+    member_epochs: IndexMap<(MemberName, Epoch), i32>,
     /// The ids that the broker gave to the members of a classic group.
-    pub(super) given_ids: BTreeMap<MemberName, StrBytes>,
+    pub(super) given_ids: IndexMap<MemberName, StrBytes>,
     /// True if a topic has the same partitions on the broker. Otherwise each partition has a topic of its own.
     has_whole_topics: bool,
 }
@@ -46,8 +47,8 @@ impl Names {
             order,
             topics,
             target_epochs: BTreeMap::new(),
-            member_epochs: BTreeMap::new(),
-            given_ids: BTreeMap::new(),
+            member_epochs: IndexMap::new(),
+            given_ids: IndexMap::new(),
             has_whole_topics: false,
         }
     }

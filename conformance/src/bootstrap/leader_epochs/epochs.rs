@@ -5,11 +5,11 @@
 use std::fmt;
 
 #[derive(Clone, Debug)]
-pub(super) struct Epochs {
+pub struct Epochs {
     /// The trace's epoch for the first entry of `on_broker`. The trace uses no lower one.
-    pub(super) first: i32,
+    pub first: i32,
     /// The partition's epoch at its creation and after each leader change.
-    pub(super) on_broker: Vec<i32>,
+    pub on_broker: Vec<i32>,
 }
 
 impl Epochs {
@@ -22,13 +22,13 @@ impl Epochs {
     }
 
     /// An epoch in the future keeps its distance to the current one. An undefined epoch stays undefined.
-    pub(super) fn to_broker(&self, epoch: i32) -> i32 {
+    pub fn to_broker(&self, epoch: i32) -> i32 {
         let below = self.pairs().take_while(|(trace, _)| *trace <= epoch).last();
         below.map_or(epoch, |(trace, broker)| broker.saturating_add(epoch - trace))
     }
 
     /// An epoch between two known ones had no leader that we wrote to, and counts as the earlier one.
-    pub(super) fn to_trace(&self, epoch: i32) -> i32 {
+    pub fn to_trace(&self, epoch: i32) -> i32 {
         match self.pairs().take_while(|(_, broker)| *broker <= epoch).last() {
             Some((trace, broker)) if self.on_broker.last() == Some(&broker) => trace.saturating_add(epoch - broker),
             Some((trace, _)) => trace,
@@ -44,18 +44,5 @@ impl fmt::Display for Epochs {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pairs: Vec<_> = self.pairs().map(|(trace, broker)| format!("{trace} is {broker}")).collect();
         write!(formatter, "on the broker, leader epoch {}", pairs.join(", "))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Epochs;
-
-    #[test]
-    fn translation_keeps_the_order_of_epochs_and_hides_no_wrong_one() {
-        let epochs = Epochs { first: 1, on_broker: vec![4, 7] };
-        assert_eq!([-1, 1, 2, 5].map(|epoch| epochs.to_broker(epoch)), [-1, 4, 7, 10]);
-        assert_eq!([-1, 3, 4, 6, 7, 10].map(|epoch| epochs.to_trace(epoch)), [-1, 0, 1, 1, 2, 5]);
-        assert_eq!(Epochs { first: 0, on_broker: vec![1] }.to_trace(0), -2);
     }
 }

@@ -16,12 +16,12 @@ use super::members::Known;
 use super::{FORMER_OWNER_REFUSED, KIP_1251};
 use crate::replay::bugs::fixes;
 
-pub(super) const SECOND_REVOCATION: &str = "zombie-commit";
-pub(super) const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
-pub(super) const REJOIN: &str = "commit-after-rejoin";
-pub(super) const FENCED_REJOIN: &str = "KAFKA-19233";
+pub const SECOND_REVOCATION: &str = "zombie-commit";
+pub const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
+pub const REJOIN: &str = "commit-after-rejoin";
+pub const FENCED_REJOIN: &str = "KAFKA-19233";
 /// Until this change, the response with a second revocation also has a new epoch. If it is lost, the member is fenced.
-pub(super) const FENCED_IN_REVOCATION: &str = "KAFKA-19974";
+pub const FENCED_IN_REVOCATION: &str = "KAFKA-19974";
 
 /// The finding for each partition that a member has given up in its current epoch, or in the heartbeat that began it.
 pub(super) type Excuses = BTreeMap<Partition, &'static str>;
@@ -29,7 +29,13 @@ pub(super) type Excuses = BTreeMap<Partition, &'static str>;
 /// The finding that explains why a heartbeat has kept the epoch, although the member no longer has `released`.
 ///
 /// A release that lacks the finding of the smaller subscription still keeps the epoch in every second revocation.
-fn cause(released: Partition, before: &Known, after: &Known, joins: bool, has_smaller: bool) -> Option<&'static str> {
+pub fn cause(
+    released: Partition,
+    before: &Known,
+    after: &Known,
+    joins: bool,
+    has_smaller: bool,
+) -> Option<&'static str> {
     let is_subscribed = |partition: &Partition| after.topics.contains(&partition.topic);
     let revoked = &(&before.assigned & &after.owned) - &after.assigned;
     let revokes_again = !revoked.is_empty() && !before.owned.is_subset(&after.owned);
@@ -43,7 +49,7 @@ fn cause(released: Partition, before: &Known, after: &Known, joins: bool, has_sm
 }
 
 /// The bugs of the design that a history can show. Only a release has the findings, and a check of ownership fixes all three.
-pub(super) fn bugs(design: &Design) -> BTreeSet<&'static str> {
+pub fn bugs(design: &Design) -> BTreeSet<&'static str> {
     let fix = |name: &str| *Bug::among(fixes(), name).first().expect("the index has every bug");
     let release = design.release.or_else(|| KafkaRelease::named(design.variant));
     let has_finding = |name: &&str| release >= Some(fix(name).since) && !design.has(fix(SECOND_REVOCATION));
@@ -88,48 +94,5 @@ impl Group<'_> {
             finding,
             format!("{accepted} after another member has received it{known}"),
         );
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::super::history::Topic::{self, T, U};
-    use super::*;
-    use crate::replay::design::design_named;
-
-    const T0: Partition = Partition { topic: T, index: 0 };
-    const T1: Partition = Partition { topic: T, index: 1 };
-    const U0: Partition = Partition { topic: U, index: 0 };
-
-    fn known(topics: &[Topic], assigned: &[Partition], owned: &[Partition]) -> Known {
-        let (assigned, owned) = (assigned.iter().copied().collect(), owned.iter().copied().collect());
-        Known { is_member: true, epoch: 2, topics: topics.iter().copied().collect(), assigned, owned }
-    }
-
-    #[test]
-    fn a_release_in_the_same_epoch_is_excused_only_with_a_known_cause() {
-        let (revoking, released) = (known(&[T, U], &[T1, U0], &[T0, T1, U0]), known(&[T, U], &[T1, U0], &[T1, U0]));
-        let revoking_more = known(&[T, U], &[U0], &[T1, U0]);
-        assert_eq!(cause(T0, &revoking, &released, false, true), None);
-        assert_eq!(cause(T0, &released, &revoking_more, false, true), None);
-        assert_eq!(cause(T0, &revoking, &revoking_more, false, true), Some(SECOND_REVOCATION));
-        assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false, true), Some(SMALLER_SUBSCRIPTION));
-        assert_eq!(cause(T0, &revoking, &known(&[T, U], &[], &[]), true, true), Some(REJOIN));
-        assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false, false), Some(SECOND_REVOCATION));
-        // A partial release of an unsubscribed topic keeps the epoch in every release.
-        assert_eq!(cause(U0, &known(&[T], &[], &[T0, U0]), &known(&[T], &[], &[T0]), false, false), None);
-    }
-
-    #[test]
-    fn only_the_releases_with_a_bug_excuse_it() {
-        for (name, expected) in [
-            ("4.1.2", &[FENCED_REJOIN, FENCED_IN_REVOCATION, KIP_1251][..]),
-            ("4.2.1", &[KIP_1251, SECOND_REVOCATION]),
-            ("kafka-4.4", &[SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN]),
-            ("fixed", &[]),
-        ] {
-            let design = design_named(fencepost_fixtures::Protocol::Fencing, name).unwrap();
-            assert_eq!(bugs(&design), expected.iter().copied().collect(), "{name}");
-        }
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use fencepost_fixtures::fencing::{Answer, Configure, Fencing, Operation};
+use fencepost_fixtures::json;
 use fencepost_fixtures::{KafkaError, TraceId};
 use serde_json::{Value, json};
 use strum::VariantArray as _;
@@ -90,7 +91,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
         number => format!("fencing/fuzz/history-{number}"),
     };
     let (id, topics) = (id.parse().expect("a valid id"), topics_of(history));
-    let configure = serde_json::from_value(json!({ "topics": topics })).expect("a valid configuration");
+    let configure = json::from_value(&json!({ "topics": topics })).expect("a valid configuration");
     let reset = Reset { trace: &id, configure: &configure, settings: stage.venue.settings };
     if let Ready::Skipped(why) = coordinator.reset(&reset)? {
         return refused(why);
@@ -217,7 +218,7 @@ impl Group<'_> {
 
     /// Causes an event that no coordinator may refuse. Returns false if the target has skipped it.
     pub(super) fn cause(&mut self, operation: &str, promise: &'static str, fields: &Value) -> Result<bool, Stop> {
-        let request = serde_json::from_value(json!({ operation: fields })).expect("a valid operation");
+        let request = json::from_value(&json!({ operation: fields })).expect("a valid operation");
         match self.request(operation, Some(promise), request)? {
             Some(Err(error)) => Err(Stop::Fault(Fault::broken(format!("`{operation}` failed with {error}")))),
             response => Ok(response.is_some()),
@@ -226,7 +227,7 @@ impl Group<'_> {
 
     /// Sends a request about membership.
     pub(super) fn send(&mut self, operation: &str, fields: &Value) -> Result<Response, Stop> {
-        let request = serde_json::from_value(json!({ operation: fields })).expect("a valid operation");
+        let request = json::from_value(&json!({ operation: fields })).expect("a valid operation");
         self.request(operation, Some(MEMBER_STAYS), request)
     }
 

@@ -19,7 +19,7 @@ pub(crate) enum Name {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, EnumString)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Topic {
+pub enum Topic {
     T,
     U,
     V,
@@ -27,9 +27,9 @@ pub(crate) enum Topic {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub(crate) struct Partition {
-    pub(super) topic: Topic,
-    pub(super) index: u8,
+pub struct Partition {
+    pub topic: Topic,
+    pub index: u8,
 }
 
 pub(super) type Partitions = BTreeSet<Partition>;

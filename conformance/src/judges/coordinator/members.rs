@@ -49,12 +49,12 @@ pub(super) struct Client {
 
 /// What the coordinator has received and sent, including the responses that were lost.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub(super) struct Known {
-    pub(super) is_member: bool,
-    pub(super) epoch: i32,
-    pub(super) topics: BTreeSet<Topic>,
-    pub(super) assigned: Partitions,
-    pub(super) owned: Partitions,
+pub struct Known {
+    pub is_member: bool,
+    pub epoch: i32,
+    pub topics: BTreeSet<Topic>,
+    pub assigned: Partitions,
+    pub owned: Partitions,
 }
 
 impl Member {

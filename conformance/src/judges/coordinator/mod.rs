@@ -17,13 +17,13 @@
 //! | the causes of Kafka's own zombie commits | `findings` |
 
 mod commits;
-mod findings;
+pub(crate) mod findings;
 mod generate;
 mod group;
-mod history;
+pub(crate) mod history;
 mod intruders;
 mod late;
-mod members;
+pub(crate) mod members;
 mod offsets;
 mod scenarios;
 

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU16;
 
 use fencepost_fixtures::TraceId;
+use fencepost_fixtures::json;
 use fencepost_fixtures::names::RecordName;
 use fencepost_fixtures::replication::{Acks, Answer, Configure, LogRecord, NoFields, Operation, Produce, Replication};
 use serde_json::{Value, json};
@@ -72,7 +73,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, drops_stale: bool) -
     let rounds = SPARE_ROUNDS + 2 * entries.sum::<usize>();
     let controller = Controller::new(stage);
     let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": controller.elects_uncleanly});
-    let configure = serde_json::from_value(configure).expect("a valid configuration");
+    let configure = json::from_value(&configure).expect("a valid configuration");
     let configure =
         Configure { convergence_rounds: NonZeroU16::new(rounds.try_into().unwrap_or(u16::MAX)), ..configure };
     let id = "replication/faults/history".parse().expect("a valid id");

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::num::NonZeroU16;
 
+use fencepost_fixtures::json;
 use fencepost_fixtures::replication::{Answer, Configure, Follow, LogRecord, NoFields, Operation, Start};
 use serde_json::json;
 
@@ -63,7 +64,7 @@ pub(super) fn plan(history: &[Step], venue: &Venue<'_>) -> Plan {
     });
     let rounds = u16::try_from(SPARE_ROUNDS + 2 * entries.sum::<usize>()).unwrap_or(u16::MAX);
     let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": partition.has_unclean_election});
-    let configure = serde_json::from_value(configure).expect("a valid configuration");
+    let configure = json::from_value(&configure).expect("a valid configuration");
     Plan { configure: Configure { convergence_rounds: NonZeroU16::new(rounds), ..configure }, requests, left_out }
 }
 

@@ -27,7 +27,7 @@ const FAULTS_LIMIT: usize = 5;
 const DETAILED_FAILURES_LIMIT: usize = 1000;
 
 /// The options of a run.
-pub(crate) struct Options<'a> {
+pub struct Options<'a> {
     /// The number of instances that run in parallel; 0 is treated as 1.
     pub jobs: usize,
     /// Setting this flag ends the run early.
@@ -40,11 +40,11 @@ pub(crate) struct Options<'a> {
 type Stream<'a> = &'a mut (dyn FnMut() -> Poll<Option<Document>> + Send);
 
 /// Replays one trace on an implementation and decides its verdict.
-type Judge<'a> = &'a (dyn Fn(&Document, &Hello, &mut dyn Implementation) -> Replay + Sync);
+pub type Judge<'a> = &'a (dyn Fn(&Document, &Hello, &mut dyn Implementation) -> Replay + Sync);
 
 /// Replays `traces` and then those of `stream`. Of a streamed trace only the result is kept. Returns an error only if
 /// the first instance fails to start or to respond to `hello`.
-pub(crate) fn run_with_stream(
+pub fn run_with_stream(
     traces: &[&Document],
     stream: Stream<'_>,
     subject: &dyn Subject,
@@ -155,70 +155,5 @@ impl Shared<'_> {
                 failure.setup = Vec::new();
             }
         })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::protocols::panics::PANICKING_SEED;
-    use crate::replay::document::replay_document;
-    use crate::replay::recording::record;
-    use crate::replay::result::Totals;
-    use crate::subjects::BuiltIn;
-    use crate::targets::{Place, Settings};
-
-    fn trace(number: u64) -> Document {
-        let text = format!(
-            "{{schema: 0, id: fencing/trace-{number}, title: Two members join, protocol: fencing, variant: kafka-4.4,
-              holds_for: [kafka-4.4], origin: {{written: {{source: a test}}}}, rests_on: [KIP-848], decisive: 2,
-              configure: {{topics: {{t: 1}}}}, setup: [], start: {{}}, steps: [
-                {{do: {{heartbeat: {{member: a, epoch: 0, owned: []}}}}, answer: {{epoch: 1, assigned: []}}}},
-                {{do: {{heartbeat: {{member: b, epoch: 0, owned: []}}}}, answer: {{epoch: 2, assigned: []}}}}]}}"
-        );
-        fencepost_fixtures::reader::document(&text).unwrap()
-    }
-
-    /// Replays a trace in which the reference panics, between two others.
-    fn assert_only_the_panicking_trace_fails(judge: Judge<'_>) {
-        let traces = [1, PANICKING_SEED, 2].map(trace);
-        let options = Options { jobs: 1, cancelled: &AtomicBool::new(false), on_played: &|| {} };
-        let run = run_with_stream(&traces.each_ref(), &mut || Poll::Ready(None), &BuiltIn, judge, &options).unwrap();
-        let verdicts: Vec<_> = run.results.into_iter().map(|result| result.replay.verdict).collect();
-        let [Verdict::Passed, Verdict::Broken(breakdown), Verdict::Passed] = &verdicts[..] else {
-            panic!("{verdicts:?}");
-        };
-        assert_eq!(breakdown.at, Some(Place::step(2)));
-        assert_eq!(breakdown.fault.message, "fencepost's reference panicked at step 2: planted");
-    }
-
-    #[test]
-    fn the_run_stops_after_five_crashes_despite_inconclusive_traces_between_them() {
-        let (crashing, inconclusive) = (trace(1), trace(2));
-        let judge: Judge<'_> = &|trace, _, _| {
-            let crash = Verdict::broken(None, Fault::new(FaultKind::Died, "exited"));
-            if *trace == crashing { crash.into() } else { Replay::inconclusive("no timers") }
-        };
-        let options = Options { jobs: 1, cancelled: &AtomicBool::new(false), on_played: &|| {} };
-        let traces = [&crashing, &inconclusive].repeat(10);
-        let run = run_with_stream(&traces, &mut || Poll::Ready(None), &BuiltIn, judge, &options).unwrap();
-        let totals = Totals::of(&run.results);
-        assert_eq!((totals.broken, totals.inconclusive, totals.not_run), (5, 4, 11));
-        assert_eq!(run.gave_up.map(|fault| fault.kind), Some(FaultKind::Died));
-    }
-
-    #[test]
-    fn a_panic_of_the_reference_fails_only_its_own_trace() {
-        assert_only_the_panicking_trace_fails(&|trace, hello, target| {
-            replay_document(trace, hello, target, Settings::default())
-        });
-    }
-
-    #[test]
-    fn a_panic_while_the_expected_responses_are_computed_fails_the_trace() {
-        assert_only_the_panicking_trace_fails(&|trace, hello, target| {
-            // The recording ends before the step that panics, and the target would pass the rest.
-            replay_document(&record(trace, "kafka-4.4").unwrap(), hello, target, Settings::default())
-        });
     }
 }

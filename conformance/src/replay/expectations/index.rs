@@ -10,7 +10,7 @@ use crate::replay::result::TraceResult;
 
 /// The entries of a list.
 #[derive(Default)]
-pub(super) struct Entries<'a> {
+pub struct Entries<'a> {
     exact: HashMap<&'a str, Vec<&'a Entry>>,
     wildcards: Vec<&'a Entry>,
 }
@@ -34,7 +34,7 @@ impl<'a> Entries<'a> {
         self.exact.get(id.as_str()).into_iter().flatten().chain(wildcards).copied()
     }
 
-    pub(super) fn get(&self, id: &TraceId) -> Option<&'a Entry> {
+    pub fn get(&self, id: &TraceId) -> Option<&'a Entry> {
         self.all(id).next()
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_fixtures::json;
 use serde::{Deserialize, Serialize};
 
 use crate::targets::Hello;
@@ -26,7 +27,7 @@ pub(crate) struct TargetRecord {
 }
 
 fn names(values: &impl Serialize) -> Names {
-    serde_json::to_value(values).and_then(serde_json::from_value).expect("a set of names")
+    serde_json::to_value(values).and_then(|names| json::from_value(&names)).expect("a set of names")
 }
 
 impl TargetRecord {

@@ -14,7 +14,7 @@ use crate::replay::verdict::Failure;
 impl Expectations {
     /// Updates the entries to match `results`. Keeps comments, and the entries of traces that were not compared.
     /// After a `filtered` run a wildcard entry is kept, since it may match other traces too.
-    pub(crate) fn with_entries_for(&self, results: &[&TraceResult], filtered: bool) -> Self {
+    pub fn with_entries_for(&self, results: &[&TraceResult], filtered: bool) -> Self {
         let indexed = Results::new(results);
         let mut blocks = Vec::new();
         for block in &self.blocks {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use fencepost_fixtures::{Document, Protocol, TraceId};
+use indexmap::IndexMap;
 
 use super::Request;
 use super::input::Input;
@@ -30,7 +31,7 @@ impl Demands {
         let unnamed = request.accepted().unwrap_or(default);
         let mut demands = Self { accepted: BTreeMap::new(), unnamed, bugs: BTreeMap::new(), notes: Vec::new() };
         let plays_own_designs = abilities.plays_designs && choice.is_empty() && request.release.is_none();
-        let by_id: BTreeMap<_, _> = traces.iter().map(|trace| (&trace.header().id, trace)).collect();
+        let by_id: IndexMap<_, _> = traces.iter().map(|trace| (&trace.header().id, trace)).collect();
         for (argument, ids) in &input.requirements.arguments {
             let mut own: Vec<_> = ids.iter().filter_map(|id| by_id.get(id).copied()).collect();
             let implied = || Accepted::implied_by(argument, &own, choice, abilities.plays_designs);

@@ -11,7 +11,7 @@ use super::{TOPIC_ID, known};
 use crate::scenarios::Partitions;
 
 #[derive(Clone, Debug)]
-pub(in crate::serve) enum Call {
+pub enum Call {
     FindCoordinator,
     /// `ConsumerGroupHeartbeat`.
     Heartbeat(HeartbeatRequest),
@@ -24,7 +24,7 @@ pub(in crate::serve) enum Call {
 }
 
 #[derive(Clone, Debug)]
-pub(in crate::serve) enum Reply {
+pub enum Reply {
     /// The index of the coordinator's broker.
     Coordinator(usize),
     Heartbeat(HeartbeatResponse),

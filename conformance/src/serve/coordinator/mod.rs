@@ -4,7 +4,7 @@
 //! leader, so the caller chooses the client's assignment under both protocols. The coordinator's clock never advances:
 //! a session expires only when the caller says so.
 
-mod call;
+pub(crate) mod call;
 mod classic;
 mod consumer;
 
@@ -21,10 +21,10 @@ pub(super) use self::classic::rename_assignment;
 use crate::scenarios::{GroupProtocol, Partition, Partitions};
 
 /// The only topic.
-pub(super) const TOPIC: &str = "fencepost";
-pub(super) const TOPIC_ID: Uuid = Uuid(*b"fencepost-topic1");
+pub const TOPIC: &str = "fencepost";
+pub const TOPIC_ID: Uuid = Uuid(*b"fencepost-topic1");
 /// The only group with members. Without `--group`, any other group id joins it too, but has its own offsets.
-pub(super) const GROUP: &str = "fencepost";
+pub const GROUP: &str = "fencepost";
 const OTHER: &str = "other-member";
 const OTHER_PRODUCER: i64 = 1;
 const HEARTBEAT_INTERVAL_MS: i32 = 200;

@@ -14,7 +14,7 @@ use crate::serve::batch::{Batch, Response};
 use crate::serve::phase::log_end;
 
 #[derive(Debug)]
-pub(super) struct Log {
+pub struct Log {
     /// Has every record that was written, including those that the cleaner has removed.
     broker: Broker,
     batches: Vec<Batch>,
@@ -67,13 +67,13 @@ impl Log {
         self.write(offsets.map(|offset| Entry::Value(format!("r{offset}"))).collect(), producer)
     }
 
-    pub(super) fn append(&mut self, count: u8) {
+    pub fn append(&mut self, count: u8) {
         let written = self.write_data(count, None);
         let size = if self.has_batches { written.len() } else { 1 };
         self.batches.extend(written.chunks(size).map(|records| Batch::whole(records.to_vec())));
     }
 
-    pub(super) fn produce(&mut self, produce: &Produce) {
+    pub fn produce(&mut self, produce: &Produce) {
         let Produce { records, ref compacted, idempotent, transaction, .. } = *produce;
         if compacted.is_empty() && !idempotent && transaction.is_none() {
             return self.append(records);

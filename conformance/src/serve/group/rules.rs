@@ -5,7 +5,7 @@ use crate::targets::Fault;
 
 /// What the application experienced. Expectation lists store the displayed text, so it must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-pub(super) enum Harm {
+pub enum Harm {
     #[strum(serialize = "read a released partition")]
     ReleasedRead,
     #[strum(serialize = "rewound the committed offset")]
@@ -82,8 +82,8 @@ impl Harm {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Violation {
-    pub(super) harm: Harm,
+pub struct Violation {
+    pub harm: Harm,
     pub(super) partition: Option<Partition>,
     /// What happened, with offsets.
     pub(super) detail: String,

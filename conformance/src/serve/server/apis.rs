@@ -21,7 +21,7 @@ use crate::serve::phase::node_id;
 use crate::serve::player::lock;
 
 /// What Kafka 4.4 offers a consumer.
-pub(super) const APIS: [(ApiKey, RangeInclusive<i16>); 16] = [
+pub const APIS: [(ApiKey, RangeInclusive<i16>); 16] = [
     // `Produce` is advertised but never served. librdkafka infers the message format from its versions.
     (ApiKey::Produce, 3..=13),
     (ApiKey::Fetch, 4..=18),
@@ -50,7 +50,7 @@ pub(super) fn served() -> String {
 }
 
 /// Returns the response frame. An error closes the connection, as in Kafka.
-pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Result<Bytes, CodecError> {
+pub fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Result<Bytes, CodecError> {
     let unserved = |error| {
         lock(&shared.traffic).is_unserved = true;
         error

@@ -1,15 +1,13 @@
 //! Serves a [`Backend`] on loopback, with a port per broker and a thread per connection.
 
 mod admin;
-mod apis;
+pub(crate) mod apis;
 mod group;
 mod names;
 mod offsets;
 mod partition;
-mod scripted;
-mod sessions;
-#[cfg(test)]
-mod tests;
+pub(crate) mod scripted;
+pub(crate) mod sessions;
 
 use std::collections::BTreeMap;
 use std::io::{self, Write as _};
@@ -34,11 +32,11 @@ use crate::scenarios::Partition;
 use crate::targets::Fault;
 
 /// The largest request frame in bytes. A consumer's requests are far smaller.
-const FRAME_LIMIT: usize = 1 << 20;
+pub const FRAME_LIMIT: usize = 1 << 20;
 const CONNECTIONS_LIMIT: usize = 200;
 
 /// The cluster behind the wire. A broker's index is its node id.
-pub(super) trait Backend: Send + Sync + 'static {
+pub trait Backend: Send + Sync + 'static {
     fn brokers(&self) -> usize;
     fn partitions(&self) -> i32;
     /// Caps `fetch.max.wait.ms`. The wait only keeps an idle client from spinning; no verdict depends on it.
@@ -56,13 +54,13 @@ pub(super) trait Backend: Send + Sync + 'static {
 }
 
 /// Dropping the server closes its ports and connections.
-pub(super) struct Server<B = Scripted> {
+pub struct Server<B = Scripted> {
     backend: Arc<B>,
-    shared: Arc<Shared>,
+    pub shared: Arc<Shared>,
     acceptors: Vec<JoinHandle<()>>,
 }
 
-struct Shared {
+pub struct Shared {
     backend: Arc<dyn Backend>,
     /// The brokers' addresses, indexed by node id.
     addresses: Vec<SocketAddr>,
@@ -78,7 +76,7 @@ struct Shared {
 /// What the server knows about the client, apart from its progress.
 #[derive(Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(super) struct Traffic {
+pub struct Traffic {
     /// True if a valid request has arrived since the last restart.
     pub(super) has_client: bool,
     /// The isolation level of the latest fetch.
@@ -86,7 +84,7 @@ pub(super) struct Traffic {
     /// True if the latest fetch was too old for KIP-392.
     pub(super) ignores_preferred_replica: bool,
     /// The latest request that suggests a wrong configuration.
-    pub(super) rejected: Option<String>,
+    pub rejected: Option<String>,
     /// True if the client has used an API or version that the brokers do not offer.
     pub(super) is_unserved: bool,
     /// True if the client has sent a request for the records or offsets of a partition.
@@ -127,21 +125,21 @@ struct Connection {
 }
 
 /// One broker, responding in one version of an API.
-struct Node<'a> {
-    shared: &'a Shared,
-    broker: usize,
-    version: i16,
+pub struct Node<'a> {
+    pub shared: &'a Shared,
+    pub broker: usize,
+    pub version: i16,
 }
 
 impl Server {
-    pub(super) fn cluster(&self) -> &Mutex<Cluster> {
+    pub fn cluster(&self) -> &Mutex<Cluster> {
         &self.backend.cluster
     }
 }
 
 impl<B: Backend> Server<B> {
     /// The first broker listens on `bootstrap_port`, or on a free port if that is 0.
-    pub(super) fn start(backend: B, bootstrap_port: u16) -> io::Result<Self> {
+    pub fn start(backend: B, bootstrap_port: u16) -> io::Result<Self> {
         let backend = Arc::new(backend);
         let ports = (0..backend.brokers()).map(|broker| if broker == 0 { bootstrap_port } else { 0 });
         let listeners =
@@ -165,7 +163,7 @@ impl<B: Backend> Server<B> {
 }
 
 impl<B> Server<B> {
-    pub(super) fn bootstrap(&self) -> SocketAddr {
+    pub fn bootstrap(&self) -> SocketAddr {
         self.shared.addresses[0]
     }
 
@@ -178,12 +176,12 @@ impl<B> Server<B> {
         &self.backend
     }
 
-    pub(super) fn traffic(&self) -> MutexGuard<'_, Traffic> {
+    pub fn traffic(&self) -> MutexGuard<'_, Traffic> {
         lock(&self.shared.traffic)
     }
 
     /// Runs a play. Fails if the backend panics, in `play` itself or while it handles a request.
-    pub(super) fn guard<T>(&self, play: impl FnOnce() -> T) -> Result<T, Fault> {
+    pub fn guard<T>(&self, play: impl FnOnce() -> T) -> Result<T, Fault> {
         let played = contain(None, play);
         // A panic in a request is the cause of any later one.
         self.panic().map_or(played, Err)

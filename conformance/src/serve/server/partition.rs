@@ -87,7 +87,7 @@ impl Node<'_> {
         }
     }
 
-    pub(super) fn fetch(&self, request: &FetchRequest) -> FetchResponse {
+    pub fn fetch(&self, request: &FetchRequest) -> FetchResponse {
         self.shared.backend.note_isolation(request.isolation_level == READ_COMMITTED);
         self.wait_for_records(request);
         let topics = request.topics.iter().map(|topic| {

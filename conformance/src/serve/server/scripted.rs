@@ -1,6 +1,5 @@
 //! The brokers of a consumer trace, with a group that gives the client the only partition.
 
-use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;
 
@@ -11,6 +10,7 @@ use fencepost_reference::coordinator::request::{
     CommitPartition, CommitResponse, FetchResponse, FetchedOffset, NamedPartition,
 };
 use fencepost_reference::coordinator::{ErrorCode, Rules};
+use indexmap::IndexMap;
 
 use super::Backend;
 use crate::protocols::consumer::adapter::convert::known;
@@ -21,15 +21,15 @@ use crate::serve::coordinator::{Call, GROUP, Group, Reply, TOPIC};
 use crate::serve::phase::Leader;
 use crate::serve::player::lock;
 
-pub(in crate::serve) struct Scripted {
+pub struct Scripted {
     pub(super) cluster: Mutex<Cluster>,
     group: Mutex<Group>,
     /// The committed offset of each group but `$GROUP`. The script knows only that one.
-    other_offsets: Mutex<BTreeMap<String, Place>>,
+    other_offsets: Mutex<IndexMap<String, Place>>,
 }
 
 impl Scripted {
-    pub(in crate::serve) fn new(cluster: Cluster) -> Self {
+    pub fn new(cluster: Cluster) -> Self {
         let group = Group::new(Rules::kafka_4_4(), 1, Partition::all().take(1).collect());
         Self { cluster: Mutex::new(cluster), group: Mutex::new(group), other_offsets: Mutex::default() }
     }

@@ -59,7 +59,7 @@ impl Session {
     }
 }
 
-pub(super) fn fetch(node: &Node<'_>, request: &FetchRequest) -> FetchResponse {
+pub fn fetch(node: &Node<'_>, request: &FetchRequest) -> FetchResponse {
     let refuse = |error: ResponseError| FetchResponse::default().with_error_code(error.code());
     let existing = lock(&node.shared.sessions).open.remove(&request.session_id);
     let mut session = match (request.session_epoch, existing) {

@@ -15,7 +15,7 @@ use crate::targets::Fault;
 pub(crate) const HELLO: &str = r#"{"cmd":"hello","protocol_version":0}"#;
 
 #[derive(Debug, Default)]
-pub(crate) struct Journal {
+pub struct Journal {
     transcript: Option<Mutex<File>>,
     /// The commands of the first test up to its first step, which has succeeded.
     pub(super) control: OnceLock<Vec<String>>,
@@ -38,7 +38,7 @@ impl Journal {
         }
     }
 
-    pub(super) fn note_skipped(&self, command: &str) {
+    pub fn note_skipped(&self, command: &str) {
         let command: Value = serde_json::from_str(command).expect("a command is JSON");
         lock(&self.skipped).insert(operation_of(&command).to_owned());
     }
@@ -49,7 +49,7 @@ impl Journal {
     }
 
     /// The names of the operations that the driver has skipped.
-    pub(crate) fn skipped(&self) -> BTreeSet<String> {
+    pub fn skipped(&self) -> BTreeSet<String> {
         lock(&self.skipped).clone()
     }
 
@@ -65,20 +65,4 @@ fn operation_of(command: &Value) -> &str {
     let candidates = [&command["do"]["do"], &command["do"], &command["call"]];
     let name = candidates.into_iter().find_map(|value| value.as_object()?.keys().next());
     name.map_or(if command["cmd"] == "reset" { "reset" } else { "observe" }, String::as_str)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_skipped_command_is_named_by_its_operation() {
-        let journal = Journal::default();
-        journal.note_skipped(r#"{"cmd":"reset","configure":{}}"#);
-        journal.note_skipped(r#"{"cmd":"step","do":{"at":"A","do":{"crash":{}}}}"#);
-        journal.note_skipped(r#"{"cmd":"step","do":{"clock_ms":5}}"#);
-        journal.note_skipped(r#"{"cmd":"step","given":{},"call":{"validate_commit":{}}}"#);
-        let names = ["clock_ms", "crash", "reset", "validate_commit"].map(str::to_owned);
-        assert_eq!(journal.skipped(), BTreeSet::from(names));
-    }
 }

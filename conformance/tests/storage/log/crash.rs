@@ -216,7 +216,7 @@ fn a_crash_during_truncation_keeps_at_least_the_records_below_the_target() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_crash_during_recovery_from_a_swap_leaves_the_old_segments_or_the_new_one() {
     let (fs, mut log) = new_log();
     three_segments(&mut log);

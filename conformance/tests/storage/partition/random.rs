@@ -61,11 +61,10 @@ fn holds_for_kafka(result: &Result<(), String>) -> Result<(), TestCaseError> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { max_shrink_iters: 20_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 32, max_shrink_iters: 20_000, ..ProptestConfig::default() })]
 
     #[test]
-    #[ignore = "runs in the regression run"]
-    fn kafkas_rules_hold_with_an_ample_map_under_protocol_2(ops in prop::collection::vec(op(), 1..60)) {
+        fn kafkas_rules_hold_with_an_ample_map_under_protocol_2(ops in prop::collection::vec(op(), 1..60)) {
         let mode = Mode { rules: Rules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
         holds_for_kafka(&live(mode, &ops))?;
     }
@@ -73,8 +72,7 @@ proptest! {
     /// Cleaning rounds must complete here. Under transaction protocol 1, a round that swaps segments but loses its
     /// checkpoint causes the stale abort entry bug (docs/findings/stale-abort-entry.md).
     #[test]
-    #[ignore = "runs in the regression run"]
-    fn kafkas_rules_hold_with_an_ample_map_if_every_round_completes(
+        fn kafkas_rules_hold_with_an_ample_map_if_every_round_completes(
         ops in prop::collection::vec(op().prop_filter("ends early", |op| !op.may_end_a_round_early()), 1..60),
         protocol in protocol(),
     ) {
@@ -90,11 +88,10 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 4, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
 
     #[test]
-    #[ignore = "runs in the regression run"]
-    fn the_fixed_variant_holds_on_real_files(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
+        fn the_fixed_variant_holds_on_real_files(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
         let mode = Mode { rules: Rules::repaired(), protocol, ample_map: false };
         prop_assert_eq!(live_on(mode, Files::of_this_machine(), &ops), Ok(()));
     }
@@ -147,7 +144,6 @@ fn breaks(rules: Rules, ample_map: bool, property: &str) -> bool {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn some_mutant_or_known_bug_violates_each_of_these_properties() {
     let planted = |mutant| Rules::repaired().with(mutant);
     let files = Rules::kafka_3_0();

@@ -10,7 +10,7 @@ use super::life::{Life, Mode, Op};
 /// The round merges segments, swaps several groups and writes its checkpoint. More appends and rounds follow each
 /// crash.
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_log_keeps_working_after_a_crash_at_any_operation_of_a_round() {
     let put = |key, tombstone| Op::Put { key, tombstone };
     let in_transaction = |producer, key, tombstone| Op::PutInTransaction { producer, key, tombstone };
@@ -73,7 +73,7 @@ fn the_log_keeps_working_after_a_crash_at_any_operation_of_a_round() {
 /// The round removes an aborted transaction's records, but keeps their empty batch and the index entry. No matter which
 /// renames a crash loses, aborted data must still have its index entry.
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn a_crash_that_loses_any_renames_never_exposes_aborted_records() {
     let before = [
         Op::PutInTransaction { producer: 0, key: 0, tombstone: false },

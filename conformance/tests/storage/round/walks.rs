@@ -65,7 +65,7 @@ fn broken(walks: u32, transactions: bool) -> BTreeSet<String> {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+#[ignore = "runs in the release pass"]
 fn the_walks_find_n1_and_with_transactions_n2() {
     assert!(broken(300, false).contains("S6"));
     let with_transactions = broken(1500, true);

@@ -17,12 +17,12 @@ use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
 use crate::protocols::same_names;
 
 /// The variant to use if none is named.
-const DEFAULT: &str = "delete-horizon-repaired";
+pub const DEFAULT: &str = "delete-horizon-repaired";
 
 /// Everything that a variant decides about the reference's replicas.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct ReplicaRules {
-    pub(super) log: reference::Rules,
+pub struct ReplicaRules {
+    pub log: reference::Rules,
     /// True if tombstones and markers are removed only after every replica has them (docs/protocols/compaction.md 6.2).
     pub(super) waits_for_replicas: bool,
 }
@@ -36,7 +36,7 @@ struct Table {
 }
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<ReplicaRules, Unavailable> {
+pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<ReplicaRules, Unavailable> {
     static DESIGNS: Designs<Table> = Designs::new(Protocol::Compaction);
     let Table { shared, own } = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     let log = of_log(&shared, own, checked_bugs(variant, mutant)?);
@@ -104,27 +104,5 @@ fn of_log(rules: &CompactionRules, own: LogRules, bugs: Bugs<Mutant>) -> referen
         retry_blocks_no_batch: own.retry_blocks_no_batch,
         follower_exceeds_segment: own.follower_exceeds_segment,
         bugs,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_references_named_rules_match_the_variant_table() {
-        use reference::Rules;
-        // `kafka_4_0` lacks the conversion of old formats and KAFKA-806, which the variant has.
-        let kafka_4_1 =
-            Rules { legacy: reference::LegacyBatches::Convert, indexes_each_batch: true, ..Rules::kafka_4_0() };
-        for (name, rules) in [
-            ("segment-mtime", Rules::kafka_3_0()),
-            ("kafka-3.9", Rules::kafka_3_1()),
-            ("kafka-4.1", kafka_4_1),
-            ("kafka-4.4", Rules::kafka_4_4()),
-            (DEFAULT, Rules::repaired()),
-        ] {
-            assert_eq!(of(Some(name), None).unwrap().log, rules, "{name}");
-        }
     }
 }

@@ -15,7 +15,7 @@ use crate::protocols::same_names;
 const DEFAULT: &str = "strict";
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(crate) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<reference::Rules, Unavailable> {
+pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<reference::Rules, Unavailable> {
     static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
     let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     Ok(reference::Rules {
@@ -44,17 +44,4 @@ pub(crate) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<referenc
 
 pub(crate) const fn policy(policy: ResetPolicy) -> reference::ResetPolicy {
     same_names!(policy, ResetPolicy => reference::ResetPolicy: Earliest, Latest, None)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_references_named_rules_match_the_variant_table() {
-        use reference::Rules;
-        for (name, rules) in [("strict", Rules::STRICT), ("kip-320", Rules::KIP_320), ("no-epoch", Rules::NO_EPOCH)] {
-            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-        }
-    }
 }

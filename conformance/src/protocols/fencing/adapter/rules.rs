@@ -33,7 +33,7 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
 }
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(crate) fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<Rules, Unavailable> {
+pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<Rules, Unavailable> {
     let rules = rules_of(find(variant)?);
     Ok(Rules { bugs: checked_bugs(variant, mutant)?, ..rules })
 }
@@ -107,26 +107,5 @@ fn rules_of(table: Table) -> Rules {
         repeats_revocation: fencing.revocation_sent == RevocationSent::UntilRevoked,
         leave_keeps_epochs: fencing.static_leave == StaticLeave::KeepsEpochs,
         ..release
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_references_named_rules_match_the_variant_table() {
-        for (name, rules) in [
-            ("kafka-4.0", Rules::kafka_4_0()),
-            ("kafka-4.2", Rules::kafka_4_2()),
-            ("kafka-4.3", Rules::kafka_4_3()),
-            ("kafka-4.4", Rules::kafka_4_4()),
-            ("no-fencing", Rules::no_fencing()),
-            ("revocation-epoch-bumped", Rules::revocation_epoch_bumped()),
-            ("revocation-epoch-kept", Rules::revocation_epoch_kept()),
-            ("assignment-epoch-owned", Rules::assignment_epoch_owned()),
-        ] {
-            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-        }
     }
 }

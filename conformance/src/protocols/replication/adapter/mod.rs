@@ -8,7 +8,7 @@ mod follow;
 mod functions;
 mod gaps;
 mod network;
-mod rules;
+pub(crate) mod rules;
 mod tiering;
 mod waiting;
 

@@ -47,9 +47,9 @@ enum Knowledge {
 }
 
 #[derive(Debug)]
-pub(super) struct Ledger {
+pub struct Ledger {
     partition: Partition,
-    pub(super) log: Log,
+    pub log: Log,
     knowledge: Knowledge,
     /// True if the other member has not read the partition since the client last had it.
     is_due_to_other: bool,
@@ -89,7 +89,7 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
-    pub(super) fn new(partition: Partition, has_batches: bool) -> Self {
+    pub fn new(partition: Partition, has_batches: bool) -> Self {
         Self {
             partition,
             log: Log::new(has_batches),
@@ -145,7 +145,7 @@ impl Ledger {
     }
 
     /// True if the application gets `offset` a second time, without a release in between.
-    pub(super) fn goes_back(&self, offset: i64) -> bool {
+    pub fn goes_back(&self, offset: i64) -> bool {
         self.seeks.has_passed(offset) && (self.received.contains(&offset) || offset < self.committed)
     }
 
@@ -165,7 +165,7 @@ impl Ledger {
     }
 
     /// Says why the client never delivered the rest of the log, if the ledger knows.
-    pub(super) fn explain_stall(&self) -> Option<Violation> {
+    pub fn explain_stall(&self) -> Option<Violation> {
         let partition = self.partition;
         if let Some((next, later)) = self.overtaken() {
             let detail = format!("the application got {partition} offset {later}, but never offset {next}");
@@ -186,14 +186,14 @@ impl Ledger {
     }
 
     /// The coordinator counts the partition as assigned to the client.
-    pub(super) fn grant(&mut self) {
+    pub fn grant(&mut self) {
         if matches!(self.knowledge, Knowledge::Released | Knowledge::Withdrawn) {
             (self.knowledge, self.is_due_to_other) = (Knowledge::Granted, true);
         }
     }
 
     /// The client receives an assignment without the partition.
-    pub(super) fn withdraw(&mut self) {
+    pub fn withdraw(&mut self) {
         if self.knowledge == Knowledge::Granted {
             self.knowledge = Knowledge::Withdrawn;
         }
@@ -207,13 +207,13 @@ impl Ledger {
     }
 
     /// A heartbeat does not list the partition.
-    pub(super) fn omit(&mut self) {
+    pub fn omit(&mut self) {
         if self.knowledge != Knowledge::Granted {
             self.release();
         }
     }
 
-    pub(super) fn release(&mut self) {
+    pub fn release(&mut self) {
         if !self.is_released() && !self.seeks.may_be_behind() {
             // The next owner starts at this commit, even if it is the same client.
             self.floor = self.floor.max(self.committed);
@@ -224,12 +224,12 @@ impl Ledger {
     }
 
     /// The coordinator reports this committed offset. The client may resume there, even if a later commit is under way.
-    pub(super) fn offer(&mut self, committed: i64) {
+    pub fn offer(&mut self, committed: i64) {
         self.passed.retain(|offset| *offset < committed);
     }
 
     /// The client has just released the partition voluntarily, and no error has prevented a commit.
-    pub(super) fn require_commit(&mut self, is_pool: bool) {
+    pub fn require_commit(&mut self, is_pool: bool) {
         // An application that takes one record at a time has told its library about all but the last.
         let is_stored = |offset: &i64| {
             let may_be_storing = is_pool || self.last_answer == Some(*offset);
@@ -241,7 +241,7 @@ impl Ledger {
     }
 
     /// Call this when the records above the commit are about to be processed again, and at the end of a play.
-    pub(super) fn check_commit(&mut self, program_seeks: bool) -> Result<(), Violation> {
+    pub fn check_commit(&mut self, program_seeks: bool) -> Result<(), Violation> {
         if self.seeks.excuse_fall(program_seeks)? || program_seeks {
             self.owed = 0;
         }
@@ -262,7 +262,7 @@ impl Ledger {
     }
 
     /// The program restarts. The new process must start from the commit of the old one.
-    pub(super) fn restart(&mut self) {
+    pub fn restart(&mut self) {
         self.release();
         self.floor = self.floor.max(self.committed);
         // A record whose line was not answered is lost with the process.
@@ -282,7 +282,7 @@ impl Ledger {
     }
 
     /// Lets the other member read. Returns the offset that it must commit.
-    pub(super) fn hand_over(&mut self) -> i64 {
+    pub fn hand_over(&mut self) -> i64 {
         let commit = self.log.end() + i64::from(HANDOVER_RECORDS);
         self.log.append(2 * HANDOVER_RECORDS);
         (self.floor, self.start, self.committed) = (commit, commit, commit);
@@ -305,7 +305,7 @@ impl Ledger {
         response
     }
 
-    pub(super) fn respond(&mut self, request: &Question) -> Response {
+    pub fn respond(&mut self, request: &Question) -> Response {
         let response = self.peek(request);
         let (Question::Fetch(fetch), Answer::Fetched(Ok(_))) = (request, &response.answer) else { return response };
         self.seeks.fetch(fetch.offset.0);
@@ -323,7 +323,7 @@ impl Ledger {
     }
 
     /// The application receives a record. Call [`Self::check_commit`] afterwards.
-    pub(super) fn read(&mut self, offset: i64, may_seek: bool) -> Result<(), Violation> {
+    pub fn read(&mut self, offset: i64, may_seek: bool) -> Result<(), Violation> {
         let Self { partition, floor, own_commit, .. } = *self;
         let is_marker = self.log.written_at(offset).is_some_and(|it| matches!(it.entry, Entry::Marker { .. }));
         let is_record = self.log.has_record(offset..offset.saturating_add(1));
@@ -354,7 +354,7 @@ impl Ledger {
     }
 
     /// The line for `offset` is answered, so the record counts as processed.
-    pub(super) fn answer(&mut self, offset: i64, was_busy: bool) {
+    pub fn answer(&mut self, offset: i64, was_busy: bool) {
         self.processed.insert(offset, Moment::now());
         (self.last_answer, self.has_committed_since_answer) = ((!was_busy).then_some(offset), false);
     }
@@ -372,7 +372,7 @@ impl Ledger {
     }
 
     /// The coordinator accepts a commit of the client. `fall` is the harm if it is below the client's previous commit.
-    pub(super) fn commit(&mut self, offset: i64, leader_epoch: i32, fall: Option<Harm>) -> Result<(), Violation> {
+    pub fn commit(&mut self, offset: i64, leader_epoch: i32, fall: Option<Harm>) -> Result<(), Violation> {
         let Self { partition, floor, committed, .. } = *self;
         let (next, processed) = (self.next(), self.unprocessed());
         let violation = |harm: Harm, context| {
@@ -427,6 +427,3 @@ impl Ledger {
 pub(super) fn range(start: i64, end: i64) -> String {
     if start + 1 == end { format!("offset {start}") } else { format!("offsets {start} to {}", end - 1) }
 }
-
-#[cfg(test)]
-mod tests;

@@ -3,19 +3,13 @@
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
+use fencepost_conformance::testing::verify_log::{Check, Checkpoints, Inspection, Listing, VerifyError, scan};
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 use proptest::prelude::*;
-
-use super::VerifyError;
-use super::checkpoints::Checkpoints;
-use super::inspection::Inspection;
-use super::listing::Listing;
-use super::problems::Check;
-use super::scan::scan;
 
 const PRODUCER: i64 = 7;
 

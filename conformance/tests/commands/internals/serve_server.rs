@@ -1,8 +1,18 @@
 //! Sends damaged frames to a server.
 
-use std::io::Read as _;
+use std::io::{Read as _, Write as _};
+use std::net::TcpStream;
+use std::time::Duration;
 
 use bytes::Bytes;
+use fencepost_conformance::testing::codec::{CodecError, encode_request, read_frame};
+use fencepost_conformance::testing::scenarios::Partition;
+use fencepost_conformance::testing::serve::{
+    APIS, Backend, Call, Cluster, FRAME_LIMIT, GROUP, Leader, Node, Reply, Response, Scripted, Server, TOPIC, TOPIC_ID,
+    fetch, respond,
+};
+use fencepost_reference::client::message::{Answer, Question};
+use fencepost_reference::client::names::Offset;
 use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
 use kafka_protocol::messages::join_group_request::JoinGroupRequestProtocol;
 use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
@@ -12,19 +22,16 @@ use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Decodable as _, Request};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
-
-use super::*;
-use crate::serve::coordinator::{GROUP, TOPIC, TOPIC_ID};
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner, contextualize_config};
 
 fn server() -> Server {
-    let script = crate::serve::tests::script("s20/truncation-is-seen").unwrap();
+    let script = super::serve::script("s20/truncation-is-seen").unwrap();
     Server::start(Scripted::new(Cluster::new(&script)), 0).unwrap()
 }
 
 fn in_every_version<R: Request>(request: &R) -> Vec<Bytes> {
-    let (_, versions) = apis::APIS.into_iter().find(|(key, _)| *key as i16 == R::KEY).unwrap();
-    versions.map(|version| codec::encode_request(request, version, 1).unwrap()).collect()
+    let (_, versions) = APIS.into_iter().find(|(key, _)| *key as i16 == R::KEY).unwrap();
+    versions.map(|version| encode_request(request, version, 1).unwrap()).collect()
 }
 
 fn valid_frames() -> Vec<Bytes> {
@@ -74,7 +81,7 @@ fn a_bad_frame_closes_only_its_own_connection() {
     }
     for frame in valid_frames() {
         healthy.write_all(&frame).unwrap();
-        assert!(codec::read_frame(&mut healthy, FRAME_LIMIT).is_ok(), "{:?}", server.traffic());
+        assert!(read_frame(&mut healthy, FRAME_LIMIT).is_ok(), "{:?}", server.traffic());
     }
 }
 
@@ -113,7 +120,7 @@ fn a_panic_in_a_request_closes_its_connection_and_fails_the_play() {
     let server = Server::start(Fragile, 0).unwrap();
     let played = server.guard(|| {
         let mut stream = TcpStream::connect(server.bootstrap()).unwrap();
-        stream.write_all(&codec::encode_request(&MetadataRequest::default().with_topics(None), 9, 1).unwrap()).unwrap();
+        stream.write_all(&encode_request(&MetadataRequest::default().with_topics(None), 9, 1).unwrap()).unwrap();
         stream.read(&mut [0]).unwrap()
     });
     assert_eq!(played.unwrap_err().message, "fencepost's reference panicked: planted");
@@ -124,15 +131,14 @@ fn a_fuzzed_frame_is_rejected_or_gets_a_response_with_its_correlation_id() {
     let server = server();
     let byte = prop_oneof![any::<u8>(), select(vec![0, 1, 0x7f, 0x80, 0xff])];
     let edits = prop::collection::vec((any::<Index>(), byte, 1..6_usize), 1..4);
-    let config = Config { cases: 20_000, failure_persistence: None, ..Config::default() };
+    let config = contextualize_config(Config { cases: 4000, failure_persistence: None, ..Config::default() });
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::XorShift));
     let result = runner.run(&(select(valid_frames()), edits), |(frame, edits)| {
         let mut bytes = frame.to_vec();
         for (index, byte, count) in edits {
             bytes.iter_mut().skip(index.index(frame.len())).take(count).for_each(|old| *old = byte);
         }
-        match codec::read_frame(&mut &bytes[..], FRAME_LIMIT).and_then(|frame| apis::respond(&server.shared, 0, frame))
-        {
+        match read_frame(&mut &bytes[..], FRAME_LIMIT).and_then(|frame| respond(&server.shared, 0, frame)) {
             Ok(response) => prop_assert_eq!(&response[4..8], &bytes[8..12]),
             Err(error) => prop_assert!(!matches!(error, CodecError::Unencodable(_)), "{error}"),
         }
@@ -144,9 +150,9 @@ fn a_fuzzed_frame_is_rejected_or_gets_a_response_with_its_correlation_id() {
 #[test]
 fn a_fetch_with_a_diverging_epoch_gets_the_end_of_that_epoch() {
     let server = server();
-    let script = crate::serve::tests::script("s20/truncation-is-seen").unwrap();
-    lock(server.cluster()).enter(script.phases.last().unwrap());
-    let leader = lock(server.cluster()).deliver_metadata().broker;
+    let script = super::serve::script("s20/truncation-is-seen").unwrap();
+    server.cluster().lock().unwrap().enter(script.phases.last().unwrap());
+    let leader = server.cluster().lock().unwrap().deliver_metadata().broker;
     for (offset, diverges_at) in [(3, -1), (4, 3), (99, 3)] {
         let partition = FetchPartition::default().with_fetch_offset(offset).with_last_fetched_epoch(1);
         let topic = FetchTopic::default().with_topic(TopicName(TOPIC.into())).with_partitions(vec![partition]);
@@ -160,18 +166,15 @@ fn a_fetch_with_a_diverging_epoch_gets_the_end_of_that_epoch() {
 #[test]
 fn a_fetch_session_leaves_out_a_partition_without_news() {
     let server = server();
-    let broker = lock(server.cluster()).deliver_metadata().broker;
+    let broker = server.cluster().lock().unwrap().deliver_metadata().broker;
     let node = Node { shared: &server.shared, broker, version: 12 };
     let partition = FetchPartition::default().with_fetch_offset(5);
     let topic = FetchTopic::default().with_topic(TopicName(TOPIC.into())).with_partitions(vec![partition]);
-    let full = sessions::fetch(&node, &FetchRequest::default().with_session_epoch(0).with_topics(vec![topic]));
+    let full = fetch(&node, &FetchRequest::default().with_session_epoch(0).with_topics(vec![topic]));
     let next = FetchRequest::default().with_session_id(full.session_id).with_session_epoch(1);
-    let incremental = sessions::fetch(&node, &next);
+    let incremental = fetch(&node, &next);
     assert_eq!((full.responses.len(), incremental.responses.len(), incremental.error_code), (1, 0, 0));
-    assert_eq!(
-        sessions::fetch(&node, &next).error_code,
-        kafka_protocol::ResponseError::InvalidFetchSessionEpoch.code()
-    );
+    assert_eq!(fetch(&node, &next).error_code, kafka_protocol::ResponseError::InvalidFetchSessionEpoch.code());
 }
 
 /// Kafka 4.4's consumer prefers version 10 of both requests, in which a topic has only its id.
@@ -180,8 +183,8 @@ fn an_offset_is_committed_and_fetched_by_its_topics_id() {
     use kafka_protocol::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
 
     fn exchange<R: Request>(server: &Server, request: &R) -> R::Response {
-        let sent = codec::encode_request(request, 10, 1).unwrap();
-        let response = apis::respond(&server.shared, 0, sent.slice(4..)).unwrap();
+        let sent = encode_request(request, 10, 1).unwrap();
+        let response = respond(&server.shared, 0, sent.slice(4..)).unwrap();
         let mut body = Bytes::copy_from_slice(&response[4..]);
         ResponseHeader::decode(&mut body, 1).unwrap();
         R::Response::decode(&mut body, 10).unwrap()

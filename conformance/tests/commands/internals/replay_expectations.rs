@@ -2,14 +2,10 @@
 
 use std::path::Path;
 
+use fencepost_conformance::replayer::{Difference, Failure, Verdict};
+use fencepost_conformance::target::Place;
+use fencepost_conformance::testing::replay::{Checked, Expectations, Mismatch, Source, TraceResult};
 use fencepost_fixtures::Protocol;
-
-use super::{Checked, Expectations};
-use crate::protocols::replayable::Difference;
-use crate::replay::cause::Mismatch;
-use crate::replay::result::{Source, TraceResult};
-use crate::replay::verdict::{Failure, Verdict};
-use crate::targets::Place;
 
 const LIST: &str = "\
 - trace: fencing/late-commit

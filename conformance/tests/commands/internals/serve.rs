@@ -2,6 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_conformance::replayer::Verdict;
+use fencepost_conformance::testing::assessment::Requirements;
+use fencepost_conformance::testing::replay::{built_in, select};
+use fencepost_conformance::testing::serve::{
+    Batch, Cluster, DEFAULT_TRACES, FIXED_VARIANT, Play, PlayResult, Script, Unplayable, error_of, judge, of_trace,
+    select_batch_by_batch, simulate,
+};
+use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::Body;
 use fencepost_reference::client::message::{Answer, Fetch, Question};
 use fencepost_reference::client::mutant::Mutant;
@@ -9,13 +17,6 @@ use fencepost_reference::client::names::{LeaderEpoch, Offset};
 use fencepost_reference::client::rules::Rules;
 use fencepost_reference::storage::batch::RecordBatch;
 use fencepost_reference::storage::batch_reader::BatchReader;
-
-use super::outcome::PlayResult;
-use super::script::Unplayable;
-use super::simulation::simulate;
-use super::*;
-use crate::assessment::Requirements;
-use crate::replay::selection::select;
 
 pub(super) fn script(id: &str) -> Result<Script, Unplayable> {
     Script::of(&select(&[format!("consumer/{id}")]).unwrap()[0].document)
@@ -52,8 +53,8 @@ fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
 #[test]
 fn every_default_trace_plays() {
     let defaults =
-        batch_by_batch::select(&DEFAULT_TRACES.map(str::to_owned), true, None, &mut Requirements::default()).unwrap();
-    assert_eq!(defaults.len(), 28 + 2 * crate::replay::second_plays::built_in().len());
+        select_batch_by_batch(&DEFAULT_TRACES.map(str::to_owned), true, None, &mut Requirements::default()).unwrap();
+    assert_eq!(defaults.len(), 28 + 2 * built_in().len());
     for fixture in defaults {
         let play = simulate(&Script::of(&fixture.document).unwrap(), Rules::STRICT);
         assert!(play.is_decisive && play.outcome.is_safe(), "{}: {play:?}", fixture.id());
@@ -94,7 +95,7 @@ fn the_size_of_a_response_does_not_change_what_a_correct_client_reads() {
         let split = script_of_log("consumer/batch-by-batch/log", &operations).unwrap();
         let [whole, split] = [whole, split].map(|script| simulate(&script, Rules::STRICT));
         assert_eq!([&whole.outcome, &split.outcome], [&PlayResult::Correct; 2], "{operations:?}");
-        let largest = |play: &player::Play| {
+        let largest = |play: &Play| {
             let sizes = play.exchanges.iter().map(|exchange| match &exchange.response {
                 Answer::Fetched(Ok(fetched)) => fetched.records.len(),
                 _ => 0,
@@ -127,7 +128,7 @@ fn outcomes_name_the_offsets() {
         ),
     ] {
         let script = script(id).unwrap();
-        let judgement = verdict::judge(&script, &simulate(&script, rules), "kip-320", None);
+        let judgement = judge(&script, &simulate(&script, rules), "kip-320", None);
         assert_eq!((judgement.verdict.is_pass(), judgement.outcome.unwrap().as_str()), (passes, outcome), "{id}");
     }
 }
@@ -136,10 +137,10 @@ fn outcomes_name_the_offsets() {
 fn s15_is_a_known_bug_of_kafka_and_fails_against_the_fixed_variant() {
     let script = script("s15/replaced-record-accepted-earliest").unwrap();
     let play = simulate(&script, Rules::KIP_320);
-    let known = verdict::judge(&script, &play, "kip-320", None);
+    let known = judge(&script, &play, "kip-320", None);
     assert_eq!(known.verdict, Verdict::KnownBug { is_subject: false });
     assert!(known.outcome.unwrap().starts_with("records skipped silently (offset 2); known bug S15"));
-    assert!(matches!(verdict::judge(&script, &play, FIXED_VARIANT, None).verdict, Verdict::Failed(_)));
+    assert!(matches!(judge(&script, &play, FIXED_VARIANT, None).verdict, Verdict::Failed(_)));
 }
 
 /// librdkafka sends epoch 0 or its previous epoch if the metadata has none.
@@ -150,7 +151,7 @@ fn a_broker_that_reports_no_leader_epoch_does_not_fence() {
     cluster.enter(script.phases.last().unwrap());
     let leader = cluster.deliver_metadata();
     let fetch = Fetch { offset: Offset(3), current_leader_epoch: Some(LeaderEpoch(0)), last_epoch: None, topic: None };
-    assert_eq!(exchange::error_of(&cluster.respond(leader.broker, &Question::Fetch(fetch)).answer), None);
+    assert_eq!(error_of(&cluster.respond(leader.broker, &Question::Fetch(fetch)).answer), None);
 }
 
 #[test]
@@ -161,7 +162,7 @@ fn the_same_leader_fences_a_fetch_only_if_it_has_an_epoch() {
     cluster.enter(script.phases.last().unwrap());
     for (current_leader_epoch, is_fenced) in [(Some(LeaderEpoch(1)), true), (None, false)] {
         let fetch = Fetch { offset: Offset(5), current_leader_epoch, last_epoch: None, topic: None };
-        assert_eq!(exchange::error_of(&cluster.respond(0, &Question::Fetch(fetch)).answer).is_some(), is_fenced);
+        assert_eq!(error_of(&cluster.respond(0, &Question::Fetch(fetch)).answer).is_some(), is_fenced);
     }
 }
 
@@ -172,7 +173,7 @@ fn a_harmless_play_that_ends_before_the_decisive_step_does_not_pass() {
     script.decisive.phase = script.phases.len() - 1;
     let play = simulate(&script, Rules::KIP_320);
     assert!(play.outcome.is_safe());
-    assert!(matches!(verdict::judge(&script, &play, "kip-320", None).verdict, Verdict::Inconclusive(_)));
+    assert!(matches!(judge(&script, &play, "kip-320", None).verdict, Verdict::Inconclusive(_)));
 }
 
 /// Decodes the bytes that a client gets for a fetch at `offset`: each batch's last offset, with its records' offsets.
@@ -182,7 +183,7 @@ fn served_batches(id: &str, offset: i64) -> Vec<(i64, Vec<i64>)> {
     cluster.enter(&script.phases[0]);
     let leader = cluster.deliver_metadata().broker;
     let fetch = Fetch { offset: Offset(offset), current_leader_epoch: None, last_epoch: None, topic: None };
-    let decode = |batch: &batch::Batch| {
+    let decode = |batch: &Batch| {
         let bytes = batch.encode(batch.producer().map(|_| 1)).unwrap();
         let stored = BatchReader::new(&bytes).next().unwrap().unwrap();
         let unpacked = stored.unpacked(bytes.len()).unwrap();
@@ -204,7 +205,7 @@ fn a_cleaned_batch_keeps_its_last_offset_and_ends_the_response() {
 fn horizons_and_tombstones(id: &str) -> [Vec<i64>; 2] {
     let script = script(id).unwrap();
     let (mut horizons, mut tombstones) = (Vec::new(), Vec::new());
-    let batches = batch::of_trace(script.phases[0].real_leader().view().log, &script.appended, |_| false);
+    let batches = of_trace(script.phases[0].real_leader().view().log, &script.appended, |_| false);
     for batch in batches.iter().filter(|batch| batch.records().next().is_some()) {
         let bytes = batch.encode(batch.producer().map(|_| 1)).unwrap();
         // The attributes end at byte 22 of the header.

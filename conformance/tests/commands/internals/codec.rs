@@ -1,6 +1,10 @@
-use kafka_protocol::messages::{FetchRequest, FetchResponse, MetadataRequest};
+//! Tests of `codec`.
 
-use super::*;
+use bytes::Bytes;
+use fencepost_conformance::testing::codec::{
+    CodecError, SIZE_BYTES, decode, decode_request_header, decode_response, encode_request, encode_response, read_frame,
+};
+use kafka_protocol::messages::{ApiKey, FetchRequest, FetchResponse, MetadataRequest};
 
 #[test]
 fn a_request_with_large_integers_survives_a_round_trip() {

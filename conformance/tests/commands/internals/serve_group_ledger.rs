@@ -1,9 +1,8 @@
 //! The ledger's verdicts on short histories.
 
-use fencepost_reference::client::message::Fetch;
+use fencepost_conformance::testing::serve::{Harm, Ledger};
+use fencepost_reference::client::message::{Fetch, Question};
 use fencepost_reference::client::names::Offset;
-
-use super::*;
 
 const FALL: Option<Harm> = Some(Harm::Fall);
 

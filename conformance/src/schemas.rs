@@ -1,19 +1,34 @@
-//! Generates the JSON Schema of the driver protocol, and checks that `conformance/schema/driver.json` is current.
-//! `FENCEPOST_BLESS=1` rewrites the file.
-
-use std::path::Path;
+//! Generates the JSON Schemas in `conformance/schema`. The functions are inline, so that only their test compiles them.
 
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::replication::Replication;
+use schemars::JsonSchema;
 use schemars::generate::SchemaSettings;
 use serde_json::{Map, Value, json};
 
 use crate::targets::driver::lines::{AnswerLine, Command, HelloLine};
 
+/// Returns each schema with the name of its file.
+#[inline]
+#[must_use]
+pub fn schemas() -> [(&'static str, Value); 4] {
+    [
+        ("driver.json", driver()),
+        ("group-scenario.json", schemars::schema_for!(crate::scenarios::Scenario).to_value()),
+        ("report.json", written::<crate::report::json::Report<'_>>()),
+        ("verify-log.json", written::<crate::verify_log::report::Report>()),
+    ]
+}
+
+fn written<T: JsonSchema>() -> Value {
+    SchemaSettings::draft2020_12().for_serialize().into_generator().into_root_schema_for::<T>().to_value()
+}
+
 /// Returns the JSON Schema of the commands and responses of all four protocols.
-fn schema() -> Value {
+#[inline]
+fn driver() -> Value {
     let mut generator = SchemaSettings::draft2020_12().into_generator();
     let hello = generator.subschema_for::<HelloLine>();
     let commands = [
@@ -37,14 +52,4 @@ fn schema() -> Value {
         "properties": { "command": { "anyOf": commands }, "hello": hello, "answer": { "anyOf": answers } },
         "$defs": definitions,
     })
-}
-
-#[test]
-fn the_schema_of_the_driver_protocol_is_current() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema/driver.json");
-    let schema = format!("{:#}\n", schema());
-    if std::env::var_os("FENCEPOST_BLESS").is_some() {
-        std::fs::write(&path, &schema).unwrap();
-    }
-    assert!(std::fs::read_to_string(&path).unwrap() == schema, "run this test with FENCEPOST_BLESS=1");
 }
