@@ -177,6 +177,11 @@ gates:
         echo "${export[*]}"
         fencepost-model "${export[@]}" | fencepost-conformance replay - | tee /dev/stderr | grep -x 'PASS .* 0 skipped'
       done
+  schemas:
+    guards: The schemas of traces accept every valid trace, and reject invalid ones.
+    needs: [linters, tests]
+    budget: 15
+    run: $tools/python/bin/python3 .ci/checks/schemas.py
   experiments:
     guards: Each observation names its versions, no demo has changed since it ran, and the edits of the experiment `patches` still apply.
     budget: 2
