@@ -21,7 +21,7 @@ pub(in crate::harness) fn forget(model: &Fencing, needs: Needs, piece: Piece<'_,
             assignor.target = 0;
         }
         Piece::Actor(_, ActorState::Broker(broker)) if !needs.tells_story => {
-            in_members(&model.setting, needs, &mut broker.now)
+            in_members(&model.setting, needs, &mut broker.now);
         }
         _ => {}
     }
