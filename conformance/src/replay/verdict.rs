@@ -66,6 +66,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// True if the target gave acceptable responses.
+    #[doc(hidden)]
     pub fn is_pass(&self) -> bool {
         matches!(self, Self::Passed | Self::KnownBug { .. })
     }
@@ -110,6 +111,7 @@ impl Verdict {
         if let Self::Broken(breakdown) = self { Some(breakdown) } else { None }
     }
 
+    #[doc(hidden)]
     pub fn broken(at: Option<Place>, fault: Fault) -> Self {
         Self::Broken(Box::new(Breakdown { at, fault, is_brokers: false }))
     }
@@ -156,6 +158,7 @@ pub struct Failure {
 }
 
 impl Failure {
+    #[doc(hidden)]
     pub fn new(at: Place, steps: usize, doing: String, differences: Vec<Difference>, cause: Cause) -> Self {
         Self {
             at,
@@ -332,10 +335,13 @@ pub struct Replay {
     pub not_compared: Counts,
     /// The number of operations that were sent to the target.
     pub operations: usize,
+    #[doc(hidden)]
     pub coverage: Coverage,
     /// The design whose responses were expected, if they are not those in the file.
+    #[doc(hidden)]
     pub expected: Option<Expected>,
     /// True if the target gives the file's own responses, and `None` if that is unknown. This identifies its variant.
+    #[doc(hidden)]
     pub as_written: Option<bool>,
 }
 
@@ -353,6 +359,7 @@ impl From<Panic> for Replay {
 
 impl Replay {
     /// A trace that was not sent to the target.
+    #[doc(hidden)]
     pub fn inconclusive(reason: impl Into<Reason>) -> Self {
         Verdict::Inconclusive(reason.into()).into()
     }

@@ -14,13 +14,13 @@ const LOG_PERIOD: Duration = Duration::from_secs(30);
 pub struct Spinner {
     pub bar: ProgressBar,
     /// The log's lines end when this is dropped.
-    pub _running: Sender<()>,
+    pub running: Sender<()>,
 }
 
 impl Spinner {
     pub(super) fn start(phase: &str) -> Self {
         let (running, ended) = mpsc::channel();
-        let spinner = Self { bar: ProgressBar::no_length(), _running: running };
+        let spinner = Self { bar: ProgressBar::no_length(), running };
         spinner.phase(phase);
         if spinner.bar.is_hidden() {
             let mut lines = log_lines(spinner.bar.clone(), LOG_PERIOD, ended);

@@ -3,7 +3,9 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use fencepost_reference::replica::{Broker, BrokerId, BrokerSetup, ReplicationRules, Start};
+use fencepost_reference::replica::broker::{Broker, BrokerSetup, Start};
+use fencepost_reference::replica::names::BrokerId;
+use fencepost_reference::replica::rules::ReplicationRules;
 use fencepost_reference::storage::memory_fs::MemoryFs;
 use fencepost_reference::storage::names::Offset;
 use fencepost_reference::testing::force_high_watermark;

@@ -9,7 +9,7 @@ use indicatif::ProgressBar;
 #[test]
 fn a_log_names_the_current_phase_until_the_run_ends() {
     let (running, ended) = mpsc::channel();
-    let spinner = Spinner { bar: ProgressBar::hidden(), _running: running };
+    let spinner = Spinner { bar: ProgressBar::hidden(), running };
     let mut lines = log_lines(spinner.bar.clone(), Duration::ZERO, ended);
     let mut next = || lines.next().map(|line| line.split_once(" s] ").expect("the seconds").1.to_owned());
     spinner.counted_phase("Traces", 3);
