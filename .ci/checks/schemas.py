@@ -23,7 +23,16 @@ VALIDATORS = {
 
 
 def write_samples(folder: Path) -> None:
-    command = ["cargo", "test", "--release", "--workspace", "--quiet", "--test", "format", "the_samples_for_the_schemas"]
+    command = [
+        "cargo",
+        "test",
+        "--release",
+        "--workspace",
+        "--quiet",
+        "--test",
+        "format",
+        "the_samples_for_the_schemas",
+    ]
     subprocess.run(command, env=os.environ | {"FENCEPOST_SAMPLES": str(folder)}, stdout=subprocess.DEVNULL, check=True)
 
 
