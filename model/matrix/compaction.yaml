@@ -102,6 +102,9 @@ rows:
 - configuration: compaction/kafka-4.4/stale-abort-entry
   unique: 347338
   generated: 598724
+  reduced:
+    unique: 24095
+    generated: 56713
   fails:
     S13: 8
     S16': 11
@@ -122,6 +125,9 @@ rows:
 - configuration: compaction/repaired-n2/stale-abort-entry
   unique: 346866
   generated: 598584
+  reduced:
+    unique: 23983
+    generated: 56649
   fails:
     S16': 11
     S6: 4
@@ -140,6 +146,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/stale-abort-entry
   unique: 285201
   generated: 509067
+  reduced:
+    unique: 15865
+    generated: 40894
   fails: {}
   vacuous:
   - S2
@@ -157,6 +166,9 @@ rows:
 - configuration: compaction/kafka-4.4/stale-abort-entry-protocol-1
   unique: 357695
   generated: 608744
+  reduced:
+    unique: 24851
+    generated: 57720
   fails:
     S13: 8
     S2: 10
@@ -177,6 +189,9 @@ rows:
 - configuration: compaction/repaired-n2/stale-abort-entry-protocol-1
   unique: 357223
   generated: 608604
+  reduced:
+    unique: 24739
+    generated: 57656
   fails:
     S6: 4
   vacuous:
@@ -195,6 +210,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/stale-abort-entry-protocol-1
   unique: 293783
   generated: 518139
+  reduced:
+    unique: 16005
+    generated: 41236
   fails: {}
   vacuous:
   - S2
@@ -216,6 +234,9 @@ rows:
 - configuration: compaction/kafka-4.4/stale-abort-entry-sparse-index
   unique: 346866
   generated: 598584
+  reduced:
+    unique: 23983
+    generated: 56649
   fails:
     S16': 11
     S6: 4
@@ -234,6 +255,9 @@ rows:
 - configuration: compaction/kafka-4.4/long-round
   unique: 869527
   generated: 2026414
+  reduced:
+    unique: 95035
+    generated: 254985
   fails:
     S3': 17
   vacuous:
@@ -257,6 +281,9 @@ rows:
 - configuration: compaction/repaired-n3/long-round
   unique: 822591
   generated: 1933306
+  reduced:
+    unique: 94151
+    generated: 253948
   fails: {}
   vacuous:
   - S2
@@ -284,6 +311,9 @@ rows:
 - configuration: compaction/repaired-n1/long-round
   unique: 869527
   generated: 2026414
+  reduced:
+    unique: 95035
+    generated: 254985
   fails:
     S3': 17
   vacuous:
@@ -307,6 +337,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/long-round
   unique: 822591
   generated: 1933306
+  reduced:
+    unique: 94151
+    generated: 253948
   fails: {}
   vacuous:
   - S2
@@ -334,6 +367,9 @@ rows:
 - configuration: compaction/kafka-4.4/early-stamp-until-removal
   unique: 239254
   generated: 499672
+  reduced:
+    unique: 49505
+    generated: 125241
   fails:
     S3: 9
     S3': 9
@@ -357,6 +393,9 @@ rows:
 - configuration: compaction/repaired-n1/early-stamp-until-removal
   unique: 201102
   generated: 431808
+  reduced:
+    unique: 37224
+    generated: 100503
   fails: {}
   vacuous:
   - S8
@@ -378,6 +417,9 @@ rows:
 - configuration: compaction/repaired-n3/early-stamp-until-removal
   unique: 184522
   generated: 402258
+  reduced:
+    unique: 26954
+    generated: 81335
   fails: {}
   vacuous:
   - S8
@@ -399,6 +441,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/early-stamp-until-removal
   unique: 184522
   generated: 402258
+  reduced:
+    unique: 26954
+    generated: 81335
   fails: {}
   vacuous:
   - S8
@@ -420,6 +465,9 @@ rows:
 - configuration: compaction/repaired-n1/long-round-until-removal
   unique: 763134
   generated: 1735339
+  reduced:
+    unique: 209667
+    generated: 543291
   fails:
     S3': 19
   vacuous:
@@ -442,6 +490,9 @@ rows:
 - configuration: compaction/repaired-n3/long-round-until-removal
   unique: 724227
   generated: 1658571
+  reduced:
+    unique: 203833
+    generated: 531749
   fails: {}
   vacuous:
   - S8
@@ -463,6 +514,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/long-round-until-removal
   unique: 724227
   generated: 1658571
+  reduced:
+    unique: 203833
+    generated: 531749
   fails: {}
   vacuous:
   - S8
@@ -548,6 +602,9 @@ rows:
 - configuration: compaction/kafka-4.4/emptied-marker
   unique: 40194
   generated: 103272
+  reduced:
+    unique: 10604
+    generated: 34498
   fails:
     S13: 8
     S16': 10
@@ -569,6 +626,9 @@ rows:
 - configuration: compaction/repaired-n5/emptied-marker
   unique: 40121
   generated: 103168
+  reduced:
+    unique: 10540
+    generated: 34403
   fails:
     S13: 8
   vacuous:
@@ -589,6 +649,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/emptied-marker
   unique: 40022
   generated: 103081
+  reduced:
+    unique: 10502
+    generated: 34359
   fails: {}
   vacuous:
   - S2
@@ -608,6 +671,9 @@ rows:
 - configuration: compaction/kafka-4.4/client-horizon
   unique: 12481
   generated: 25437
+  reduced:
+    unique: 2449
+    generated: 6023
   fails:
     S3: 7
     S3': 7
@@ -685,6 +751,9 @@ rows:
 - configuration: compaction/kafka-4.4/policy-and-truncation
   unique: 72169
   generated: 206864
+  reduced:
+    unique: 14052
+    generated: 40005
   fails:
     S12: 5
     S13: 7
@@ -710,6 +779,9 @@ rows:
 - configuration: compaction/repaired-n8/policy-and-truncation
   unique: 57438
   generated: 178688
+  reduced:
+    unique: 9189
+    generated: 29112
   fails: {}
   vacuous:
   - S3
@@ -734,6 +806,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/policy-and-truncation
   unique: 50220
   generated: 157831
+  reduced:
+    unique: 5223
+    generated: 18570
   fails: {}
   vacuous:
   - S2
@@ -761,6 +836,9 @@ rows:
 - configuration: compaction/kafka-4.4/truncation
   unique: 19146
   generated: 50506
+  reduced:
+    unique: 3063
+    generated: 8104
   fails: {}
   vacuous:
   - S3
@@ -785,6 +863,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/truncation
   unique: 16740
   generated: 44701
+  reduced:
+    unique: 1741
+    generated: 5297
   fails: {}
   vacuous:
   - S2
@@ -812,6 +893,9 @@ rows:
 - configuration: compaction/kafka-4.4/lost-end
   unique: 21926
   generated: 53575
+  reduced:
+    unique: 4031
+    generated: 9550
   fails:
     S12: 4
     S13: 6
@@ -837,6 +921,9 @@ rows:
 - configuration: compaction/repaired-n8/lost-end
   unique: 18218
   generated: 49006
+  reduced:
+    unique: 2772
+    generated: 7546
   fails: {}
   vacuous:
   - S3
@@ -861,6 +948,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/lost-end
   unique: 15930
   generated: 43454
+  reduced:
+    unique: 1616
+    generated: 5052
   fails: {}
   vacuous:
   - S2
@@ -888,6 +978,9 @@ rows:
 - configuration: compaction/kafka-4.4/away-follower
   unique: 261950
   generated: 703022
+  reduced:
+    unique: 75218
+    generated: 234144
   fails:
     S2: 15
   vacuous:
@@ -914,6 +1007,9 @@ rows:
 - configuration: compaction/repaired-replicas/away-follower
   unique: 262017
   generated: 703216
+  reduced:
+    unique: 74790
+    generated: 233451
   fails: {}
   vacuous:
   - S3
@@ -939,6 +1035,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/away-follower
   unique: 203589
   generated: 568601
+  reduced:
+    unique: 47519
+    generated: 169584
   fails: {}
   vacuous:
   - S2
@@ -967,6 +1066,9 @@ rows:
 - configuration: compaction/kafka-4.4/away-follower-transactions
   unique: 2267878
   generated: 6142726
+  reduced:
+    unique: 611815
+    generated: 2074504
   fails:
     S13: 8
     S16': 10
@@ -989,6 +1091,9 @@ rows:
 - configuration: compaction/repaired-replicas/away-follower-transactions
   unique: 2264941
   generated: 6138473
+  reduced:
+    unique: 608878
+    generated: 2070251
   fails:
     S13: 8
     S16': 13
@@ -1010,6 +1115,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/away-follower-transactions
   unique: 2265361
   generated: 6139397
+  reduced:
+    unique: 609046
+    generated: 2070671
   fails: {}
   vacuous:
   - S2
@@ -1126,6 +1234,9 @@ rows:
 - configuration: compaction/kafka-4.4/abort-protocol-1
   unique: 971430
   generated: 2479932
+  reduced:
+    unique: 197886
+    generated: 582695
   fails: {}
   vacuous:
   - S3
@@ -1142,6 +1253,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/abort-protocol-1
   unique: 752968
   generated: 1924230
+  reduced:
+    unique: 149194
+    generated: 444825
   fails: {}
   vacuous:
   - S3
@@ -1159,6 +1273,9 @@ rows:
 - configuration: compaction/kafka-4.4/crash-protocol-1
   unique: 994644
   generated: 6991018
+  reduced:
+    unique: 499298
+    generated: 3635804
   fails: {}
   vacuous:
   - S3
@@ -1174,6 +1291,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/crash-protocol-1
   unique: 774704
   generated: 5449357
+  reduced:
+    unique: 366865
+    generated: 2710560
   fails: {}
   vacuous:
   - S3
@@ -1190,6 +1310,9 @@ rows:
 - configuration: compaction/kafka-4.4/crash-merged-protocol-1
   unique: 884457
   generated: 5958763
+  reduced:
+    unique: 463137
+    generated: 3247417
   fails: {}
   vacuous:
   - S3
@@ -1205,6 +1328,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/crash-merged-protocol-1
   unique: 688114
   generated: 4638422
+  reduced:
+    unique: 341287
+    generated: 2426710
   fails: {}
   vacuous:
   - S3
@@ -1221,6 +1347,9 @@ rows:
 - configuration: compaction/kafka-4.4/abort-protocol-2
   unique: 1002688
   generated: 2564655
+  reduced:
+    unique: 205394
+    generated: 607821
   fails:
     S16': 16
   vacuous:
@@ -1238,6 +1367,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/abort-protocol-2
   unique: 785622
   generated: 2011374
+  reduced:
+    unique: 157715
+    generated: 471379
   fails: {}
   vacuous:
   - S3
@@ -1254,6 +1386,9 @@ rows:
 - configuration: compaction/kafka-4.4/crash-protocol-2
   unique: 1066759
   generated: 7492585
+  reduced:
+    unique: 548629
+    generated: 3983120
   fails:
     S16': 14
   vacuous:
@@ -1270,6 +1405,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/crash-protocol-2
   unique: 833320
   generated: 5884985
+  reduced:
+    unique: 403878
+    generated: 2984391
   fails: {}
   vacuous:
   - S3
@@ -1285,6 +1423,9 @@ rows:
 - configuration: compaction/kafka-4.4/crash-merged-protocol-2
   unique: 914848
   generated: 6145194
+  reduced:
+    unique: 487560
+    generated: 3400333
   fails:
     S16': 14
   vacuous:
@@ -1301,6 +1442,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/crash-merged-protocol-2
   unique: 710318
   generated: 4776158
+  reduced:
+    unique: 358878
+    generated: 2537052
   fails: {}
   vacuous:
   - S3
@@ -1760,6 +1904,9 @@ rows:
 - configuration: compaction/kafka-4.4/compact-and-delete
   unique: 34593
   generated: 96302
+  reduced:
+    unique: 6483
+    generated: 21705
   fails: {}
   vacuous:
   - S3
@@ -1785,6 +1932,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/compact-and-delete
   unique: 32815
   generated: 91293
+  reduced:
+    unique: 4095
+    generated: 15666
   fails: {}
   vacuous:
   - S3
@@ -1915,6 +2065,9 @@ rows:
 - configuration: compaction/kafka-4.4/pairs
   unique: 1393600
   generated: 3636337
+  reduced:
+    unique: 76430
+    generated: 229549
   fails:
     S6: 3
   vacuous:
@@ -1939,6 +2092,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/pairs
   unique: 897810
   generated: 2409355
+  reduced:
+    unique: 33182
+    generated: 105450
   fails: {}
   vacuous:
   - S3
@@ -2024,6 +2180,9 @@ rows:
 - configuration: compaction/kafka-4.4/pairs-map-of-two
   unique: 441389
   generated: 807414
+  reduced:
+    unique: 21493
+    generated: 49216
   fails:
     S6: 4
   vacuous:
@@ -2048,6 +2207,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/pairs-map-of-two
   unique: 298584
   generated: 580556
+  reduced:
+    unique: 9377
+    generated: 25002
   fails: {}
   vacuous:
   - S3
@@ -2072,6 +2234,9 @@ rows:
 - configuration: compaction/kafka-4.4/empty-transactions
   unique: 300742
   generated: 447171
+  reduced:
+    unique: 33292
+    generated: 52068
   fails:
     L6: 9
   vacuous:
@@ -2091,6 +2256,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/empty-transactions
   unique: 288651
   generated: 432521
+  reduced:
+    unique: 31995
+    generated: 50114
   fails:
     L6: 9
   vacuous:
@@ -2111,6 +2279,9 @@ rows:
 - configuration: compaction/kafka-4.4/expiry
   unique: 137854
   generated: 263823
+  reduced:
+    unique: 69934
+    generated: 144479
   fails:
     L6: 11
     S13: 8
@@ -2131,6 +2302,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/expiry
   unique: 137541
   generated: 263820
+  reduced:
+    unique: 69754
+    generated: 144444
   fails:
     L6: 11
   vacuous:
@@ -2149,6 +2323,9 @@ rows:
 - configuration: compaction/kafka-4.4/idle-round
   unique: 438219
   generated: 1260123
+  reduced:
+    unique: 20649
+    generated: 67823
   fails:
     S16': 11
     S6: 4
@@ -2166,6 +2343,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/idle-round
   unique: 325571
   generated: 954154
+  reduced:
+    unique: 10275
+    generated: 36492
   fails: {}
   vacuous:
   - S2
@@ -2235,6 +2415,9 @@ rows:
 - configuration: compaction/kafka-4.4/maximum-lag-and-a-dirtier-log
   unique: 42572
   generated: 112128
+  reduced:
+    unique: 30968
+    generated: 86147
   fails:
     L7: 11
   vacuous:
@@ -2262,6 +2445,9 @@ rows:
 - configuration: compaction/kafka-4.4/maximum-lag-and-a-log-that-rests
   unique: 74501
   generated: 175949
+  reduced:
+    unique: 54194
+    generated: 135892
   fails: {}
   vacuous:
   - S2
@@ -2288,6 +2474,9 @@ rows:
 - configuration: compaction/segment-mtime/rounds-recur-merged
   unique: 157526
   generated: 314922
+  reduced:
+    unique: 54121
+    generated: 114714
   fails:
     L2: 10
     L6: 9
@@ -2317,6 +2506,9 @@ rows:
 - configuration: compaction/kafka-4.4/rounds-recur-merged
   unique: 150940
   generated: 304797
+  reduced:
+    unique: 11069
+    generated: 24901
   fails:
     L6: 9
   vacuous:
@@ -2341,6 +2533,9 @@ rows:
 - configuration: compaction/tombstones-only/rounds-recur-merged
   unique: 150940
   generated: 304797
+  reduced:
+    unique: 19662
+    generated: 42082
   fails:
     L6: 9
   vacuous:
@@ -2365,6 +2560,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/rounds-recur-merged
   unique: 125053
   generated: 256112
+  reduced:
+    unique: 10003
+    generated: 22531
   fails:
     L6: 11
   vacuous:
@@ -2417,6 +2615,9 @@ rows:
 - configuration: compaction/kafka-4.4/late-first-round
   unique: 17075
   generated: 30895
+  reduced:
+    unique: 3973
+    generated: 9558
   fails: {}
   vacuous:
   - S3
@@ -2442,6 +2643,9 @@ rows:
 - configuration: compaction/tombstones-only/late-first-round
   unique: 17075
   generated: 30895
+  reduced:
+    unique: 5296
+    generated: 11362
   fails: {}
   vacuous:
   - S3
@@ -2467,6 +2671,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/late-first-round
   unique: 16314
   generated: 29667
+  reduced:
+    unique: 3194
+    generated: 8530
   fails: {}
   vacuous:
   - S3
@@ -2492,6 +2699,9 @@ rows:
 - configuration: compaction/segment-mtime/late-first-round-reader
   unique: 657391
   generated: 1513451
+  reduced:
+    unique: 240423
+    generated: 614453
   fails:
     S3: 13
     S3': 13
@@ -2519,6 +2729,9 @@ rows:
 - configuration: compaction/kafka-4.4/late-first-round-reader
   unique: 662246
   generated: 1521394
+  reduced:
+    unique: 93802
+    generated: 275016
   fails: {}
   vacuous:
   - S6
@@ -2541,6 +2754,9 @@ rows:
 - configuration: compaction/tombstones-only/late-first-round-reader
   unique: 662246
   generated: 1521394
+  reduced:
+    unique: 125651
+    generated: 339815
   fails: {}
   vacuous:
   - S6
@@ -2563,6 +2779,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/late-first-round-reader
   unique: 627920
   generated: 1448973
+  reduced:
+    unique: 69893
+    generated: 229117
   fails: {}
   vacuous:
   - S6
@@ -2585,6 +2804,9 @@ rows:
 - configuration: compaction/segment-mtime/markers
   unique: 88003
   generated: 134196
+  reduced:
+    unique: 47867
+    generated: 79284
   fails:
     L4: 13
     L6: 10
@@ -2608,6 +2830,9 @@ rows:
 - configuration: compaction/tombstones-only/markers
   unique: 88003
   generated: 134196
+  reduced:
+    unique: 47867
+    generated: 79284
   fails:
     L4: 13
     L6: 10
@@ -2631,6 +2856,9 @@ rows:
 - configuration: compaction/checkpoint-pair/markers
   unique: 101504
   generated: 151138
+  reduced:
+    unique: 63009
+    generated: 98764
   fails:
     L4: 13
     L6: 10
@@ -2654,6 +2882,9 @@ rows:
 - configuration: compaction/checkpoint-list/markers
   unique: 137991
   generated: 183422
+  reduced:
+    unique: 85533
+    generated: 119872
   fails:
     L4: 13
     L6: 10
@@ -2677,6 +2908,9 @@ rows:
 - configuration: compaction/record-header/markers
   unique: 88003
   generated: 134196
+  reduced:
+    unique: 47867
+    generated: 79284
   fails:
     L4: 13
     L6: 10
@@ -2700,6 +2934,9 @@ rows:
 - configuration: compaction/kafka-4.4/markers
   unique: 87904
   generated: 134218
+  reduced:
+    unique: 28509
+    generated: 50308
   fails:
     L6: 10
     S16': 10
@@ -2720,6 +2957,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/markers
   unique: 87904
   generated: 134218
+  reduced:
+    unique: 28509
+    generated: 50308
   fails:
     L6: 10
   vacuous:
@@ -2739,6 +2979,9 @@ rows:
 - configuration: compaction/segment-mtime/markers-merged
   unique: 68325
   generated: 117336
+  reduced:
+    unique: 34232
+    generated: 64965
   fails:
     L4: 13
     L6: 10
@@ -2763,6 +3006,9 @@ rows:
 - configuration: compaction/tombstones-only/markers-merged
   unique: 68325
   generated: 117336
+  reduced:
+    unique: 34232
+    generated: 64965
   fails:
     L4: 13
     L6: 10
@@ -2787,6 +3033,9 @@ rows:
 - configuration: compaction/checkpoint-pair/markers-merged
   unique: 79252
   generated: 132258
+  reduced:
+    unique: 43321
+    generated: 79024
   fails:
     L4: 13
     L6: 10
@@ -2811,6 +3060,9 @@ rows:
 - configuration: compaction/checkpoint-list/markers-merged
   unique: 107991
   generated: 161164
+  reduced:
+    unique: 60387
+    generated: 98470
   fails:
     L4: 13
     L6: 10
@@ -2835,6 +3087,9 @@ rows:
 - configuration: compaction/record-header/markers-merged
   unique: 68325
   generated: 117336
+  reduced:
+    unique: 34232
+    generated: 64965
   fails:
     L4: 13
     L6: 10
@@ -2859,6 +3114,9 @@ rows:
 - configuration: compaction/kafka-4.4/markers-merged
   unique: 68241
   generated: 117349
+  reduced:
+    unique: 20904
+    generated: 41202
   fails:
     L6: 10
     S16': 10
@@ -2879,6 +3137,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/markers-merged
   unique: 68241
   generated: 117349
+  reduced:
+    unique: 20904
+    generated: 41202
   fails:
     L6: 10
   vacuous:
@@ -2898,6 +3159,9 @@ rows:
 - configuration: compaction/checkpoint-pair/frequent-rounds
   unique: 20510
   generated: 34174
+  reduced:
+    unique: 6641
+    generated: 12440
   fails:
     L2: 11
     L6: 8
@@ -2925,6 +3189,9 @@ rows:
 - configuration: compaction/checkpoint-list/frequent-rounds
   unique: 22958
   generated: 36272
+  reduced:
+    unique: 7558
+    generated: 13292
   fails:
     L6: 8
   vacuous:
@@ -2951,6 +3218,9 @@ rows:
 - configuration: compaction/record-header/frequent-rounds
   unique: 15288
   generated: 27194
+  reduced:
+    unique: 4984
+    generated: 9720
   fails:
     L6: 8
   vacuous:
@@ -2974,6 +3244,9 @@ rows:
 - configuration: compaction/kafka-4.4/frequent-rounds
   unique: 17806
   generated: 30650
+  reduced:
+    unique: 3555
+    generated: 6341
   fails:
     L6: 8
     S6: 4
@@ -2997,6 +3270,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/frequent-rounds
   unique: 12940
   generated: 24004
+  reduced:
+    unique: 2386
+    generated: 4440
   fails:
     L6: 9
   vacuous:
@@ -3020,6 +3296,9 @@ rows:
 - configuration: compaction/checkpoint-pair/rare-rounds
   unique: 270647
   generated: 588240
+  reduced:
+    unique: 76764
+    generated: 180559
   fails: {}
   vacuous:
   - S5
@@ -3044,6 +3323,9 @@ rows:
 - configuration: compaction/checkpoint-list/rare-rounds
   unique: 429102
   generated: 817686
+  reduced:
+    unique: 117519
+    generated: 244535
   fails: {}
   vacuous:
   - S5
@@ -3068,6 +3350,9 @@ rows:
 - configuration: compaction/record-header/rare-rounds
   unique: 227661
   generated: 497327
+  reduced:
+    unique: 50586
+    generated: 124599
   fails: {}
   vacuous:
   - S6
@@ -3090,6 +3375,9 @@ rows:
 - configuration: compaction/kafka-4.4/rare-rounds
   unique: 220901
   generated: 485442
+  reduced:
+    unique: 11999
+    generated: 32764
   fails: {}
   vacuous:
   - S6
@@ -3112,6 +3400,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/rare-rounds
   unique: 196413
   generated: 436657
+  reduced:
+    unique: 7287
+    generated: 22583
   fails: {}
   vacuous:
   - S3
@@ -3185,6 +3476,9 @@ rows:
 - configuration: compaction/kafka-4.4/lost-checkpoint
   unique: 16282
   generated: 29980
+  reduced:
+    unique: 5463
+    generated: 10961
   fails:
     L6: 7
     S6: 4
@@ -3232,6 +3526,9 @@ rows:
 - configuration: compaction/checkpoint-list/another-replica
   unique: 573424
   generated: 1585361
+  reduced:
+    unique: 344343
+    generated: 1008936
   fails:
     L2: 10
     L6: 11
@@ -3259,6 +3556,9 @@ rows:
 - configuration: compaction/record-header/another-replica
   unique: 500340
   generated: 1456149
+  reduced:
+    unique: 302017
+    generated: 929989
   fails:
     L6: 11
   vacuous:
@@ -3282,6 +3582,9 @@ rows:
 - configuration: compaction/kafka-4.4/another-replica
   unique: 669764
   generated: 1894258
+  reduced:
+    unique: 218835
+    generated: 687387
   fails:
     L6: 11
     S6: 4
@@ -3305,6 +3608,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/another-replica
   unique: 342011
   generated: 1047462
+  reduced:
+    unique: 97193
+    generated: 342100
   fails:
     L2: 8
     L6: 13
@@ -3329,6 +3635,9 @@ rows:
 - configuration: compaction/record-header/altered-retention
   unique: 34931
   generated: 76315
+  reduced:
+    unique: 14695
+    generated: 36324
   fails:
     S7: 6
   vacuous:
@@ -3354,6 +3663,9 @@ rows:
 - configuration: compaction/checkpoint-list/altered-retention
   unique: 56741
   generated: 111023
+  reduced:
+    unique: 23702
+    generated: 52734
   fails:
     S7: 6
   vacuous:
@@ -3382,6 +3694,9 @@ rows:
 - configuration: compaction/kafka-4.4/altered-retention
   unique: 41668
   generated: 89329
+  reduced:
+    unique: 9711
+    generated: 24514
   fails:
     S6: 4
   vacuous:
@@ -3406,6 +3721,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/altered-retention
   unique: 26583
   generated: 61963
+  reduced:
+    unique: 5922
+    generated: 16263
   fails: {}
   vacuous:
   - S3
@@ -3430,6 +3748,9 @@ rows:
 - configuration: compaction/kafka-4.4/reader-and-crash
   unique: 473718
   generated: 2143896
+  reduced:
+    unique: 288189
+    generated: 1352685
   fails:
     S16': 13
     S19: 11
@@ -3445,6 +3766,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/reader-and-crash
   unique: 367198
   generated: 1677103
+  reduced:
+    unique: 216481
+    generated: 1036151
   fails: {}
   vacuous:
   - S16
@@ -3457,6 +3781,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/reader-crash-two-producers
   unique: 13722475
   generated: 65400106
+  reduced:
+    unique: 7952115
+    generated: 39698696
   fails: {}
   vacuous:
   - S16
@@ -3469,6 +3796,9 @@ rows:
 - configuration: compaction/kafka-4.4/reader-two-producers-map-of-one
   unique: 2750522
   generated: 6004219
+  reduced:
+    unique: 520443
+    generated: 1446263
   fails:
     S16': 10
     S19: 6
@@ -3487,6 +3817,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/reader-two-producers-map-of-one
   unique: 2394623
   generated: 5302633
+  reduced:
+    unique: 362979
+    generated: 1124404
   fails: {}
   vacuous:
   - S2
@@ -3503,6 +3836,9 @@ rows:
 - configuration: compaction/kafka-4.4/any-map
   unique: 2667255
   generated: 6010191
+  reduced:
+    unique: 572202
+    generated: 1673257
   fails:
     S13: 8
     S16': 10
@@ -3523,6 +3859,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/any-map
   unique: 2395299
   generated: 5449732
+  reduced:
+    unique: 448019
+    generated: 1398824
   fails: {}
   vacuous:
   - S3
@@ -3539,6 +3878,9 @@ rows:
 - configuration: compaction/kafka-4.4/uncommitted-reader
   unique: 1641308
   generated: 3435967
+  reduced:
+    unique: 239626
+    generated: 683659
   fails: {}
   vacuous:
   - S6
@@ -3556,6 +3898,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/uncommitted-reader
   unique: 1560206
   generated: 3297907
+  reduced:
+    unique: 202337
+    generated: 619112
   fails: {}
   vacuous:
   - S2
@@ -3578,6 +3923,9 @@ rows:
 - configuration: compaction/kafka-4.4/policy-and-truncation-tombstone
   unique: 533509
   generated: 1341109
+  reduced:
+    unique: 197021
+    generated: 537670
   fails:
     S12: 5
     S13: 7
@@ -3604,6 +3952,9 @@ rows:
 - configuration: compaction/repaired-n8/policy-and-truncation-tombstone
   unique: 334779
   generated: 979287
+  reduced:
+    unique: 111309
+    generated: 351432
   fails: {}
   vacuous:
   - S3
@@ -3628,6 +3979,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/policy-and-truncation-tombstone
   unique: 328779
   generated: 955627
+  reduced:
+    unique: 87897
+    generated: 292507
   fails: {}
   vacuous:
   - S3
@@ -3652,6 +4006,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+high-watermark-ignored/lagging
   unique: 31151
   generated: 66975
+  reduced:
+    unique: 2362
+    generated: 6791
   fails:
     S1: 5
     S12: 3
@@ -3679,6 +4036,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+index-of-mapped-part/transaction-map-of-one
   unique: 145294
   generated: 248152
+  reduced:
+    unique: 10122
+    generated: 25316
   fails:
     L3: 6
     S1: 8
@@ -3701,6 +4061,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+tracker-per-group/many-passes-two-keys
   unique: 57513
   generated: 89328
+  reduced:
+    unique: 13179
+    generated: 30302
   fails:
     S7: 8
     S8: 8
@@ -3750,6 +4113,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+producer-not-kept/idempotent
   unique: 64903
   generated: 134699
+  reduced:
+    unique: 4153
+    generated: 12170
   fails:
     S16: 4
     S16': 4
@@ -3778,6 +4144,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+producer-by-first-sequence/idempotent
   unique: 74043
   generated: 146583
+  reduced:
+    unique: 4669
+    generated: 13282
   fails:
     L1: 4
   vacuous:
@@ -3805,6 +4174,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+emptied-marker-fails/many-passes
   unique: 37204
   generated: 58991
+  reduced:
+    unique: 8393
+    generated: 19370
   fails:
     L5: 12
   vacuous:
@@ -3825,6 +4197,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+empty-output-fails/transaction-protocol-1
   unique: 134474
   generated: 217366
+  reduced:
+    unique: 9107
+    generated: 22269
   fails:
     L5: 4
   vacuous:
@@ -3877,6 +4252,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+filtered-twice/transaction
   unique: 134970
   generated: 220567
+  reduced:
+    unique: 9880
+    generated: 23310
   fails:
     L3: 4
     S1: 6
@@ -3929,6 +4307,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+aborted-data-stamped/transaction
   unique: 157168
   generated: 242651
+  reduced:
+    unique: 12798
+    generated: 27554
   fails:
     L1: 5
     L3: 4
@@ -3953,6 +4334,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+markers-by-key/transaction
   unique: 125523
   generated: 211986
+  reduced:
+    unique: 8579
+    generated: 21532
   fails:
     S7: 5
   vacuous:
@@ -3974,6 +4358,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+markers-mapped/transaction
   unique: 124180
   generated: 211137
+  reduced:
+    unique: 8407
+    generated: 21321
   fails:
     S11: 6
     S7: 6
@@ -3997,6 +4384,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+markers-dropped-at-once/transaction
   unique: 123284
   generated: 210436
+  reduced:
+    unique: 8357
+    generated: 21244
   fails:
     S1: 8
     S11: 4
@@ -4021,6 +4411,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+expires-by-data/expiry
   unique: 183877
   generated: 351152
+  reduced:
+    unique: 56692
+    generated: 124974
   fails: {}
   vacuous:
   - S2
@@ -4044,6 +4437,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+aborted-unknown/transaction
   unique: 137507
   generated: 226215
+  reduced:
+    unique: 9839
+    generated: 23592
   fails:
     L3: 4
     S1: 5
@@ -4144,6 +4540,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+empty-data-unseen/many-passes-protocol-1
   unique: 41576
   generated: 63342
+  reduced:
+    unique: 9471
+    generated: 21070
   fails:
     S8: 10
   vacuous:
@@ -4163,6 +4562,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+tombstones-dropped-at-once/reader
   unique: 164389
   generated: 355434
+  reduced:
+    unique: 6742
+    generated: 20497
   fails:
     S3: 7
     S3': 7
@@ -4217,6 +4619,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+aborted-data-mapped/transaction
   unique: 125316
   generated: 211819
+  reduced:
+    unique: 8583
+    generated: 21519
   fails:
     S1: 5
     S7: 5
@@ -4297,6 +4702,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+checkpoint-first/abort
   unique: 33584
   generated: 83355
+  reduced:
+    unique: 7978
+    generated: 22735
   fails:
     S13: 5
   vacuous:
@@ -4434,6 +4842,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired+index-not-copied/many-passes-protocol-1
   unique: 40030
   generated: 62008
+  reduced:
+    unique: 8905
+    generated: 20457
   fails:
     S8: 10
   vacuous:
@@ -4487,6 +4898,9 @@ rows:
 - configuration: compaction/kafka-4.4/starter
   unique: 157021
   generated: 496697
+  reduced:
+    unique: 8992
+    generated: 33158
   fails: {}
   vacuous:
   - S6
@@ -4509,6 +4923,9 @@ rows:
 - configuration: compaction/kafka-4.4/starter-2
   unique: 264029
   generated: 903045
+  reduced:
+    unique: 35101
+    generated: 149266
   fails: {}
   vacuous:
   - S6
@@ -4529,6 +4946,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/lagging
   unique: 16215
   generated: 33976
+  reduced:
+    unique: 1279
+    generated: 3662
   fails: {}
   vacuous:
   - S2
@@ -4556,6 +4976,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/transaction-map-of-one
   unique: 144965
   generated: 247762
+  reduced:
+    unique: 10063
+    generated: 25232
   fails: {}
   vacuous:
   - S2
@@ -4573,6 +4996,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/many-passes-two-keys
   unique: 56791
   generated: 88928
+  reduced:
+    unique: 12685
+    generated: 29978
   fails: {}
   vacuous:
   - S2
@@ -4619,6 +5045,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/idempotent
   unique: 66823
   generated: 137263
+  reduced:
+    unique: 4253
+    generated: 12394
   fails: {}
   vacuous:
   - S2
@@ -4645,6 +5074,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/many-passes
   unique: 37199
   generated: 58991
+  reduced:
+    unique: 8388
+    generated: 19370
   fails: {}
   vacuous:
   - S2
@@ -4664,6 +5096,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/transaction-protocol-1
   unique: 127369
   generated: 213339
+  reduced:
+    unique: 8659
+    generated: 21653
   fails: {}
   vacuous:
   - S2
@@ -4710,6 +5145,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/transaction
   unique: 125450
   generated: 211912
+  reduced:
+    unique: 8588
+    generated: 21530
   fails: {}
   vacuous:
   - S2
@@ -4760,6 +5198,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/expiry-without-expires-by-data
   unique: 164796
   generated: 303409
+  reduced:
+    unique: 56692
+    generated: 124974
   fails: {}
   vacuous:
   - S2
@@ -4856,6 +5297,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/many-passes-protocol-1
   unique: 40071
   generated: 61950
+  reduced:
+    unique: 8770
+    generated: 20420
   fails: {}
   vacuous:
   - S2
@@ -4876,6 +5320,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/reader
   unique: 138483
   generated: 304907
+  reduced:
+    unique: 5791
+    generated: 17666
   fails: {}
   vacuous:
   - S2
@@ -4955,6 +5402,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/abort
   unique: 40091
   generated: 102508
+  reduced:
+    unique: 9655
+    generated: 28180
   fails: {}
   vacuous:
   - S3
@@ -5262,6 +5712,9 @@ rows:
 - configuration: compaction/kafka-4.4/policy-and-deletion-during-a-round
   unique: 40910
   generated: 127352
+  reduced:
+    unique: 16921
+    generated: 55594
   fails: {}
   vacuous:
   - S3
@@ -5285,6 +5738,9 @@ rows:
 - configuration: compaction/delete-horizon-repaired/policy-and-deletion-during-a-round
   unique: 34666
   generated: 109666
+  reduced:
+    unique: 14623
+    generated: 48870
   fails: {}
   vacuous:
   - S2

@@ -893,6 +893,9 @@ rows:
 - configuration: consumer/epoch-cache/three-brokers
   unique: 5089550
   generated: 18427038
+  reduced:
+    unique: 3969655
+    generated: 14788864
   fails:
     P5-ALO: 12
     P5-told: 12
@@ -906,6 +909,9 @@ rows:
 - configuration: consumer/strict/three-brokers
   unique: 18156986
   generated: 71270810
+  reduced:
+    unique: 13882069
+    generated: 55856007
   fails:
     P5-ALO: 17
   vacuous:
@@ -1035,6 +1041,9 @@ rows:
 - configuration: consumer/leader-epoch-alone/topic-created-anew
   unique: 134026
   generated: 415788
+  reduced:
+    unique: 99334
+    generated: 323415
   fails:
     P5-ALO: 8
     P5-zombie: 6
@@ -1047,6 +1056,9 @@ rows:
 - configuration: consumer/partition-epoch/topic-created-anew
   unique: 60986
   generated: 185271
+  reduced:
+    unique: 36259
+    generated: 116413
   fails: {}
   vacuous:
   - P5-CL
@@ -1057,6 +1069,9 @@ rows:
 - configuration: consumer/kip-320/topic-created-anew
   unique: 177286
   generated: 523710
+  reduced:
+    unique: 129597
+    generated: 396624
   fails:
     P5-ALO: 8
     P5-calm: 11
@@ -1071,6 +1086,9 @@ rows:
 - configuration: consumer/franz-go/topic-created-anew
   unique: 161008
   generated: 489015
+  reduced:
+    unique: 117281
+    generated: 369821
   fails:
     P5-ALO: 8
     P5-java: 11
@@ -1085,6 +1103,9 @@ rows:
 - configuration: consumer/strict/topic-created-anew
   unique: 95590
   generated: 287841
+  reduced:
+    unique: 65307
+    generated: 204246
   fails: {}
   vacuous:
   - P5-CL

@@ -2,6 +2,9 @@ rows:
 - configuration: controller/kafka-4.4/cancel-and-repeat
   unique: 194329
   generated: 375042
+  reduced:
+    unique: 56031
+    generated: 117199
   fails:
     C1: 9
     C2: 6
@@ -12,6 +15,9 @@ rows:
 - configuration: controller/fixed/cancel-and-repeat
   unique: 194329
   generated: 375042
+  reduced:
+    unique: 56031
+    generated: 117199
   fails:
     C1: 9
     C2: 6
@@ -22,6 +28,9 @@ rows:
 - configuration: controller/kafka-4.4/dropped-disk
   unique: 27037
   generated: 48222
+  reduced:
+    unique: 13153
+    generated: 24370
   fails:
     C1: 11
     C2: 6
@@ -32,6 +41,9 @@ rows:
 - configuration: controller/fixed/dropped-disk
   unique: 27037
   generated: 48222
+  reduced:
+    unique: 13153
+    generated: 24370
   fails:
     C1: 11
     C2: 6
@@ -42,6 +54,9 @@ rows:
 - configuration: controller/kafka-4.4/switched-off
   unique: 76992
   generated: 164305
+  reduced:
+    unique: 54259
+    generated: 115483
   fails:
     C1: 11
     C2: 5
@@ -52,6 +67,9 @@ rows:
 - configuration: controller/fixed/switched-off
   unique: 72414
   generated: 155062
+  reduced:
+    unique: 37792
+    generated: 82165
   fails:
     C1: 11
     C2: 5
@@ -205,6 +223,9 @@ rows:
 - configuration: controller/kafka-4.4/deleted-in-outage
   unique: 21996
   generated: 40259
+  reduced:
+    unique: 8788
+    generated: 16249
   fails:
     C1: 7
     C2: 4
@@ -216,6 +237,9 @@ rows:
 - configuration: controller/fixed/deleted-in-outage
   unique: 19932
   generated: 37606
+  reduced:
+    unique: 7820
+    generated: 14966
   fails:
     C1: 7
     C2: 4
@@ -302,6 +326,9 @@ rows:
 - configuration: controller/kafka-4.4/last-replica
   unique: 70733
   generated: 128583
+  reduced:
+    unique: 16399
+    generated: 34418
   fails:
     C1: 10
     C2: 7
@@ -335,6 +362,9 @@ rows:
 - configuration: controller/kafka-4.4/resent-proposal
   unique: 17613
   generated: 32649
+  reduced:
+    unique: 4695
+    generated: 9579
   fails:
     C1: 16
     C2: 13
@@ -345,6 +375,9 @@ rows:
 - configuration: controller/fixed/resent-proposal
   unique: 17613
   generated: 32649
+  reduced:
+    unique: 4695
+    generated: 9579
   fails:
     C1: 16
     C2: 13
@@ -413,6 +446,9 @@ rows:
 - configuration: controller/kafka-4.4/loss-and-cancellation
   unique: 264597
   generated: 667601
+  reduced:
+    unique: 115081
+    generated: 294911
   fails:
     C6: 16
     C9: 10
@@ -421,6 +457,9 @@ rows:
 - configuration: controller/fixed/loss-and-cancellation
   unique: 264597
   generated: 667601
+  reduced:
+    unique: 115081
+    generated: 294911
   fails:
     C6: 16
     C9: 10
@@ -557,6 +596,9 @@ rows:
 - configuration: controller/kafka-4.4/starter
   unique: 91466
   generated: 183368
+  reduced:
+    unique: 36964
+    generated: 78212
   fails: {}
   vacuous:
   - C3
@@ -565,6 +607,9 @@ rows:
 - configuration: controller/kafka-4.4/starter-2
   unique: 91466
   generated: 183368
+  reduced:
+    unique: 36964
+    generated: 78212
   fails: {}
   vacuous:
   - C3

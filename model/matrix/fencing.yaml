@@ -2,6 +2,9 @@ rows:
 - configuration: fencing/no-fencing/two-members-two-targets
   unique: 271400
   generated: 949709
+  reduced:
+    unique: 110570
+    generated: 391315
   fails:
     S21: 1
     S3: 11
@@ -22,6 +25,9 @@ rows:
 - configuration: fencing/kafka-4.0/two-members-two-targets
   unique: 268532
   generated: 941793
+  reduced:
+    unique: 105974
+    generated: 376361
   fails:
     S4: 6
   vacuous:
@@ -39,6 +45,9 @@ rows:
 - configuration: fencing/kafka-4.2/two-members-two-targets
   unique: 271400
   generated: 949709
+  reduced:
+    unique: 110570
+    generated: 391315
   fails:
     S3: 13
     S4: 6
@@ -57,6 +66,9 @@ rows:
 - configuration: fencing/revocation-epoch-bumped/two-members-two-targets
   unique: 276678
   generated: 967545
+  reduced:
+    unique: 112528
+    generated: 396603
   fails:
     S4: 9
   vacuous:
@@ -74,6 +86,9 @@ rows:
 - configuration: fencing/revocation-epoch-kept/two-members-two-targets
   unique: 279546
   generated: 975461
+  reduced:
+    unique: 117832
+    generated: 413711
   fails:
     S3: 13
     S4: 9
@@ -92,6 +107,9 @@ rows:
 - configuration: fencing/assignment-epoch-bumped/two-members-two-targets
   unique: 268532
   generated: 941793
+  reduced:
+    unique: 105974
+    generated: 376361
   fails: {}
   vacuous:
   - S4'
@@ -108,6 +126,9 @@ rows:
 - configuration: fencing/kafka-4.3/two-members-two-targets
   unique: 271400
   generated: 949709
+  reduced:
+    unique: 110570
+    generated: 391315
   fails:
     S3: 13
   vacuous:
@@ -125,6 +146,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/two-members-two-targets
   unique: 271400
   generated: 949709
+  reduced:
+    unique: 110570
+    generated: 391315
   fails: {}
   vacuous:
   - S4'
@@ -266,6 +290,9 @@ rows:
 - configuration: fencing/kafka-4.4/smaller-subscription
   unique: 281404
   generated: 1107259
+  reduced:
+    unique: 213096
+    generated: 834681
   fails:
     S3: 13
   vacuous:
@@ -478,6 +505,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/smaller-subscription
   unique: 281404
   generated: 1107259
+  reduced:
+    unique: 213096
+    generated: 834681
   fails: {}
   vacuous:
   - S4'
@@ -564,6 +594,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/two-commits
   unique: 2102049
   generated: 9793791
+  reduced:
+    unique: 799765
+    generated: 3711013
   fails: {}
   vacuous:
   - S4'
@@ -580,6 +613,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/three-partitions
   unique: 2461429
   generated: 9273432
+  reduced:
+    unique: 901779
+    generated: 3438306
   fails: {}
   vacuous:
   - S4'
@@ -596,6 +632,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/three-members-one-target
   unique: 122560
   generated: 531853
+  reduced:
+    unique: 77940
+    generated: 327733
   fails: {}
   vacuous:
   - S4'
@@ -613,6 +652,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/three-targets-one-partition
   unique: 83675
   generated: 275505
+  reduced:
+    unique: 59497
+    generated: 196620
   fails: {}
   vacuous:
   - S4'
@@ -645,6 +687,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/transaction-two-targets
   unique: 801380
   generated: 2683965
+  reduced:
+    unique: 357090
+    generated: 1243351
   fails: {}
   vacuous:
   - S4'
@@ -661,6 +706,9 @@ rows:
 - configuration: fencing/kafka-4.4/two-commits
   unique: 2102049
   generated: 9793791
+  reduced:
+    unique: 799765
+    generated: 3711013
   fails:
     S3: 13
   vacuous:
@@ -678,6 +726,9 @@ rows:
 - configuration: fencing/kafka-4.4/three-partitions
   unique: 2461429
   generated: 9273432
+  reduced:
+    unique: 901779
+    generated: 3438306
   fails:
     S3: 13
   vacuous:
@@ -695,6 +746,9 @@ rows:
 - configuration: fencing/kafka-4.4/three-members-one-target
   unique: 122560
   generated: 531853
+  reduced:
+    unique: 77940
+    generated: 327733
   fails: {}
   vacuous:
   - S4'
@@ -712,6 +766,9 @@ rows:
 - configuration: fencing/kafka-4.4/three-targets-one-partition
   unique: 83675
   generated: 275505
+  reduced:
+    unique: 59497
+    generated: 196620
   fails: {}
   vacuous:
   - S4'
@@ -744,6 +801,9 @@ rows:
 - configuration: fencing/kafka-4.4/transaction-two-targets
   unique: 793892
   generated: 2658621
+  reduced:
+    unique: 353346
+    generated: 1230679
   fails:
     S3: 14
   vacuous:
@@ -779,6 +839,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/three-commits
   unique: 16199712
   generated: 95431275
+  reduced:
+    unique: 5914322
+    generated: 34611455
   fails: {}
   vacuous:
   - S4'
@@ -795,6 +858,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/three-targets
   unique: 5973802
   generated: 22794513
+  reduced:
+    unique: 1931094
+    generated: 7784727
   fails: {}
   vacuous:
   - S4'
@@ -811,6 +877,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/three-members-without-commits
   unique: 3157463
   generated: 10557467
+  reduced:
+    unique: 933292
+    generated: 3287211
   fails: {}
   vacuous:
   - S3
@@ -834,6 +903,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/fail-over-two-targets
   unique: 3647751
   generated: 12198488
+  reduced:
+    unique: 1971232
+    generated: 6670233
   fails: {}
   vacuous:
   - S4'
@@ -942,6 +1014,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-two-targets
   unique: 111073
   generated: 278271
+  reduced:
+    unique: 47033
+    generated: 123443
   fails: {}
   vacuous:
   - S3
@@ -1192,6 +1267,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/two-subscriptions
   unique: 128442
   generated: 340732
+  reduced:
+    unique: 101175
+    generated: 275312
   fails: {}
   vacuous:
   - S3
@@ -1302,6 +1380,9 @@ rows:
 - configuration: fencing/kafka-4.3/smaller-subscription
   unique: 281404
   generated: 1107259
+  reduced:
+    unique: 213096
+    generated: 834681
   fails:
     S3: 13
   vacuous:
@@ -1429,6 +1510,9 @@ rows:
 - configuration: fencing/client-listener/one-commit-answer-lost
   unique: 44682
   generated: 191191
+  reduced:
+    unique: 27602
+    generated: 114081
   fails: {}
   vacuous:
   - S4
@@ -1633,6 +1717,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+fetch-unchecked/fetch-two-targets
   unique: 104759
   generated: 317963
+  reduced:
+    unique: 36197
+    generated: 107879
   fails:
     S9: 17
   vacuous:
@@ -1707,6 +1794,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+acknowledgement-missed/rebalance-timer
   unique: 51509
   generated: 118855
+  reduced:
+    unique: 22028
+    generated: 53501
   fails:
     L2: 33
     S13: 9
@@ -1732,6 +1822,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+unsubscribed-kept/smaller-subscription
   unique: 64142
   generated: 220355
+  reduced:
+    unique: 45348
+    generated: 154077
   fails:
     L1: 16
   vacuous:
@@ -1793,6 +1886,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+marker-wins/transaction
   unique: 45550
   generated: 174590
+  reduced:
+    unique: 31770
+    generated: 119650
   fails:
     S12: 8
   vacuous:
@@ -1923,6 +2019,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+regrant-keeps-epoch/two-members-two-targets
   unique: 274208
   generated: 958949
+  reduced:
+    unique: 113078
+    generated: 398915
   fails:
     S6: 10
   vacuous:
@@ -1956,6 +2055,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+unknown-member-accepted/session-timer
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails:
     S11: 2
     S18: 2
@@ -1988,6 +2090,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+assignment-epoch-ignored/session-timer
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails:
     S7: 7
   vacuous:
@@ -2021,6 +2126,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+pending-refused/session-timer
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails:
     S4: 9
   vacuous:
@@ -2034,6 +2142,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+first-epoch-refused/session-timer
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails:
     S4: 4
   vacuous:
@@ -2107,6 +2218,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned+unstable-offset-answered/transaction
   unique: 42874
   generated: 169076
+  reduced:
+    unique: 29814
+    generated: 115056
   fails:
     S9: 16
   vacuous:
@@ -2286,6 +2400,9 @@ rows:
 - configuration: fencing/kafka-4.4/starter
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails: {}
   vacuous:
   - S4'
@@ -2298,6 +2415,9 @@ rows:
 - configuration: fencing/kafka-4.4/starter-2
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails: {}
   vacuous:
   - S4'
@@ -2448,6 +2568,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/fetch-two-targets
   unique: 107895
   generated: 330123
+  reduced:
+    unique: 37661
+    generated: 113337
   fails: {}
   vacuous:
   - S3
@@ -2523,6 +2646,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-without-acknowledgement-missed
   unique: 47498
   generated: 110539
+  reduced:
+    unique: 21072
+    generated: 51499
   fails: {}
   vacuous:
   - S3
@@ -2545,6 +2671,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/smaller-subscription-without-unsubscribed-kept
   unique: 93482
   generated: 323773
+  reduced:
+    unique: 70388
+    generated: 242519
   fails: {}
   vacuous:
   - S4'
@@ -2577,6 +2706,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/transaction-without-marker-wins
   unique: 42754
   generated: 165556
+  reduced:
+    unique: 29754
+    generated: 113296
   fails: {}
   vacuous:
   - S4
@@ -2607,6 +2739,9 @@ rows:
 - configuration: fencing/assignment-epoch-owned/session-timer-without-unknown-member-accepted
   unique: 112430
   generated: 389085
+  reduced:
+    unique: 80212
+    generated: 274817
   fails: {}
   vacuous:
   - S4'
