@@ -12,6 +12,7 @@ pub mod check {
 
     pub use crate::check::progress::{Periodic, Tally, Watcher};
     pub use crate::check::schedule::{Item, execute};
+    pub use crate::check::stored::violated as violated_by_stored_paths;
     pub use crate::check::verdict::{Answer, Report};
     pub use crate::check::{CheckError, Options};
     use crate::check::{Checker, plan::Plan, progress::Nothing};

@@ -48,7 +48,7 @@ pub(crate) mod rows;
 pub(crate) mod schedule;
 pub(crate) mod scope;
 pub(crate) mod spread;
-mod stored;
+pub(crate) mod stored;
 pub(crate) mod story;
 pub(crate) mod verdict;
 

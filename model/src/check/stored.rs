@@ -24,7 +24,8 @@ struct StoredPath {
 }
 
 /// Those of the `properties` that a stored path, or a variation of one, violates in this column.
-pub(super) fn violated(registry: &Registry, column: &dyn ModelInstance, properties: u64, limits: &Limits) -> u64 {
+#[must_use]
+pub fn violated(registry: &Registry, column: &dyn ModelInstance, properties: u64, limits: &Limits) -> u64 {
     let Some(model) = Model::named(column.model()).filter(|_| properties != 0) else { return 0 };
     let replay = || {
         let paths: Vec<_> = records(model).iter().filter_map(|record| load(registry, record, column)).collect();

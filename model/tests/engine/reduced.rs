@@ -1,10 +1,11 @@
-//! The two counts of a row: the default check pins the reduced one, and `--all` the full one.
+//! The states that a check leaves out. The default check pins a row's reduced count, and `--all` its full one.
 
 use std::path::Path;
 
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::protocol::Tier;
 use fencepost_engine::survey::Request;
+use fencepost_model::testing::check::violated_by_stored_paths;
 use fencepost_model::testing::{Matrix, Row};
 use fencepost_registry::Registry;
 use serde_json::Value;
@@ -58,6 +59,18 @@ fn each_search_fails_for_another_count_of_its_own() {
 fn a_row_with_only_full_counts_gets_the_full_search() {
     let (code, summary) = check(&Row { reduced: None, ..row() }, "");
     assert_eq!((code, summary["unique"].as_u64()), (0, Some(row().unique)));
+}
+
+#[test]
+fn the_stored_paths_show_that_a_larger_column_fails_only_before_its_fix() {
+    let registry = Registry::shipped();
+    for (variant, fails) in [("high-watermark", true), ("fixed", false)] {
+        let name = format!("replication/{variant}/lost-message:brokers=3:min_isr=2");
+        let column = registry.resolve(&name).expect("a valid name");
+        let row = 1 << column.find_property("no-acked-record-lost").expect("a property");
+        let found = violated_by_stored_paths(&registry, column.as_ref(), row, &Limits::default());
+        assert_eq!(found == row, fails, "{name}");
+    }
 }
 
 /// The default check does not run these rows, and `--all` compares their full counts.
