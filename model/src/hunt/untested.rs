@@ -34,6 +34,8 @@ impl Hunt<'_> {
         });
         // The bounds of a fixed violation are the likeliest, and the search there ends at the effect.
         let fixed = outcome.fixed.iter().map(|entry| (entry.bounds(), None));
+        // The comparison of equal events has bounds of its own, which the draws can lack.
+        let costs = outcome.costs.iter().map(|cost| (Change(cost.sides.changed.question().bounds.clone()), None));
         let stored = self.stored.iter().map(|stored| (self.own_bounds(stored), None));
         let differs = |(bounds, walks): (Change, Option<Walks>)| {
             let (question, own) = self.within(bounds)?;
@@ -41,7 +43,7 @@ impl Hunt<'_> {
             let own = own.instance.with_walks(walks.unwrap_or(Question::EXHAUSTIVE));
             own.differs_from(self.diagnoser.registry.configure(&other).ok()?.instance.as_ref(), &limits).ok()
         };
-        let all: Vec<_> = fixed.chain(drawn).chain(stored).collect();
+        let all: Vec<_> = fixed.chain(costs).chain(drawn).chain(stored).collect();
         // A second hunt of the design tests the rule with these events.
         let further = Change(self.options.further_events.clone());
         let with_further = all.iter().filter(|_| !further.0.is_empty());

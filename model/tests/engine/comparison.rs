@@ -34,9 +34,8 @@ fn only_faults(model: &str, kept: &str) -> String {
 
 #[test]
 fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {
-    let pins = only_faults("fencing", "subscriptions other_partitions assign_step outside answers");
     let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0, this fixes 2 bugs and adds");
-    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {pins} {HUNT}");
+    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {HUNT}");
     let text = expect(&folder, &hunt, 1, &["PASS  Fixed: Known finding late-subscription", "The change acts at step"]);
     assert!(text.starts_with(sentence), "{text}");
     assert!(["j", "m"].iter().all(|file| read(&folder, file).contains(sentence)));
@@ -126,6 +125,7 @@ fn write_question(folder: &Folder, text: &str) {
     std::fs::write(folder.0.path().join("q.yaml"), text).expect("written");
 }
 
+/// With these pins, the rule acts only in the bounds of its harm, and must still count as tested.
 #[test]
 fn a_file_accepts_a_harm_only_with_its_cause() {
     let pins = only_faults("controller", "deletions");
