@@ -86,6 +86,14 @@ fn check(instance: &dyn ModelInstance, random: &mut Random) {
     assert_eq!(instance.state_space().expect(name).audit(AUDITED_STATES, false).err(), None, "{name}");
 }
 
+#[test]
+fn a_table_of_fencing_leaves_its_condition_in_the_same_state_as_the_full_search() {
+    for name in ["fencing/kafka-4.4/crash", "fencing/fixed/two-members-two-targets:targets=1:commits=0:stuck=true"] {
+        let space = config(name).expect(name).instance.state_space().expect(name);
+        assert_eq!(space.audit(AUDITED_STATES, false).err(), None, "{name}");
+    }
+}
+
 fn play(model: &str) {
     seeded::play(16, |draw| {
         let mut random = draw.random();

@@ -36,12 +36,11 @@ fn in_members(setting: &Setting, needs: Needs, group: &mut Coordinator) {
     // Only a heartbeat changes a member's epoch, and a client waits for its response. So a heartbeat carries an older epoch
     // only after its client has given up, left or restarted.
     let is_in_step = [bounds.give_ups, bounds.leaves, bounds.restarts] == [0; 3];
-    let is_judged = needs.reads(MEMBERSHIP);
     // The conditions are always judged. They ask for quiescence once a client has crashed, is stuck or was refused.
-    let needs_quiescence = is_judged || bounds.crashes > 0 || bounds.stuck || bounds.max_size > 0;
+    let needs_quiescence = needs.reads(MEMBERSHIP) || bounds.crashes > 0 || bounds.stuck || bounds.max_size > 0;
     for member in group.members.iter_mut().filter(|member| member.epoch > 0) {
-        // Only a rebalance timeout reads its timer.
-        if !is_judged && bounds.rebalances == 0 {
+        // Only a rebalance timeout reads its timer, and a heartbeat that changes it delays quiescence.
+        if !needs_quiescence && bounds.rebalances == 0 {
             (member.armed, member.heard) = (0, false);
         }
         // A waiting member's heartbeat can change nothing but this field, and the group is quiescent only afterwards.
