@@ -1,7 +1,7 @@
 //! The rules that do harm, and planted bugs. The comparison must find each of them.
 
 use fencepost_bugs::{Bug, Cost};
-use fencepost_engine::comparison::{Harmful, Scope};
+use fencepost_engine::comparison::{Avoided, Harmful, Scope};
 use fencepost_engine::limits::Limits;
 
 use crate::rules::{patch_rule, rules_of};
@@ -25,7 +25,7 @@ fn harms_along(baseline: &str, changed: &str, path: &str) -> Vec<Harmful> {
 
 /// If a path is missing or stale, the test searches the cost's bounds, and prints the line to store.
 #[test]
-fn each_cost_has_a_stored_path_that_does_its_harm() {
+fn each_cost_has_its_harm_on_a_stored_path_or_in_its_bounds() {
     let mut unused: Vec<_> = rows(include_str!("paths.txt")).collect();
     let mut problems = Vec::new();
     for cost in Cost::all() {
@@ -40,7 +40,11 @@ fn each_cost_has_a_stored_path_that_does_its_harm() {
         if let Some(index) = stored {
             unused.remove(index);
         } else if let Some(found) = compared(&baseline, &change).into_iter().find(is_listed) {
-            problems.push(format!("add to paths.txt: {changed} {}", found.path));
+            // No path shows that the baseline keeps a property in every state, so such a harm can need this search.
+            let is_replayed = harms_along(&baseline, &changed, &found.path.to_string()).iter().any(is_listed);
+            if is_replayed || found.avoided != Avoided::InTheBounds {
+                problems.push(format!("add to paths.txt: {changed} {}", found.path));
+            }
         } else {
             problems.push(format!("{changed} lacks the harm `{harm}`"));
         }
