@@ -34,6 +34,8 @@ SETTINGS: dict[str, tuple[list[str], list[str]]] = {
 }
 # The rule `matrix` leaves out larger rows, and any bounds that a change makes five times as large.
 MOST_STATES = 100_000
+# About the work of a default hunt, whose time limit would make the result depend on the machine.
+DEFAULT_EFFORT = 20
 
 
 def harmful(models: list[str]) -> list[Change]:
@@ -134,12 +136,12 @@ def broken(design: Design) -> str | None:
 def matrix(case: Case) -> Iterator[str]:
     """The promise is about a default hunt. The least effort comes first only because it is quicker."""
     design = case.among(one for model in model_names() for one in single_changes(model))
-    command = ["hunt", design.name, *design.flags]
-    if report(CHECKER, [*command, "--until=new", "--effort=1"], also_cut=True)["exit_code"] == 1:
+    command = ["hunt", design.name, *design.flags, "--until=new"]
+    if report(CHECKER, [*command, "--effort=1"], also_cut=True)["exit_code"] == 1:
         yield ""
     elif why := broken(design):
-        is_red = report(CHECKER, command, also_cut=True)["exit_code"] == 1
-        yield "" if is_red else f"{' '.join(command)} does not fail, although it breaks {why}"
+        result = report(CHECKER, [*command, f"--effort={DEFAULT_EFFORT}"], also_cut=True)
+        yield "" if result["exit_code"] == 1 else f"{' '.join(command)} does not fail, although it breaks {why}"
 
 
 def changes(case: Case) -> Iterator[Judged]:

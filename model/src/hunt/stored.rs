@@ -171,6 +171,7 @@ impl Hunt<'_> {
         self.work().tally.stored.not_reached = paths.len();
         for stored in paths.into_iter().take_while(|_| goes_on()) {
             self.work().tally.stored.not_reached -= 1;
+            self.replay_with_its_events(stored);
             let candidates = self.bounds_of(&self.own_bounds(stored), &stored.config);
             let Some((question, config)) = self.fitting(stored, &candidates) else {
                 self.work().tally.stored.unfit += 1;
@@ -227,6 +228,20 @@ impl Hunt<'_> {
         let mut misfits: Vec<_> = misfits.into_values().collect();
         misfits.sort_by_key(|misfit| !misfit.is_likely);
         misfits
+    }
+
+    /// Replays a path that needs an event which is off, unless a pin rules that event out.
+    ///
+    /// The hunt does not search with that event, so it enters only a harm that the user's change adds.
+    fn replay_with_its_events(&self, stored: &Stored) {
+        let needs_event = stored.bounds.0.iter().any(|(key, _)| self.plan.off.contains_key(key));
+        if !needs_event || self.baseline.is_none() {
+            return;
+        }
+        let candidates = self.bounds_of(&stored.bounds, &stored.config);
+        if let Some(case) = candidates.into_iter().find_map(|(question, _)| stored.case(&self.diagnoser, question)) {
+            self.enter_if_added(&case);
+        }
     }
 
     /// A path ends at one harm. If `--until` names another property of its finding, searches the path's bounds for that.

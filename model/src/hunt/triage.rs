@@ -366,11 +366,7 @@ impl Hunt<'_> {
         let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
         let guessed = name(&guess, &case);
         self.note_property(&guess, &case, &[], Care::Brief);
-        if self.found().has_added(&guess, &case) {
-            return;
-        }
-        if let Some(added) = self.beyond_baseline(&case).and_then(|own| self.added(&own, Care::Brief)) {
-            self.record_added(added, Care::Brief);
+        if self.found().has_added(&guess, &case) || self.enter_if_added(&case) {
             return;
         }
         if about == Some(&guessed) {
@@ -383,6 +379,15 @@ impl Hunt<'_> {
         {
             self.record(entry);
         }
+    }
+
+    /// Enters a violation on a stored path if the baseline does not have it, and then returns true.
+    pub(super) fn enter_if_added(&self, case: &Case) -> bool {
+        let Some(added) = self.beyond_baseline(case).and_then(|own| self.added(&own, Care::Brief)) else {
+            return false;
+        };
+        self.record_added(added, Care::Brief);
+        true
     }
 
     /// Handles a violation that was found with the repairs in `applied`. Returns true if another known repair removes it.

@@ -120,11 +120,18 @@ fn a_hunt_does_not_blame_a_release_for_a_later_bug() {
 
 #[test]
 #[ignore = "runs in the release pass"]
-fn a_stored_path_has_unclean_elections_only_if_the_user_sets_them() {
+fn a_stored_path_keeps_its_unclean_elections_unless_the_user_rules_them_out() {
     let folder = Folder::new();
     let hunt = "hunt tiering/fixed --rule reads_within_epochs=false --effort 1 --fail-on new --until new";
-    expect(&folder, &format!("{hunt} --verbose"), 2, &["Never varied", "unclean=false", "took no effect"]);
-    expect(&folder, &format!("{hunt} --set unclean=true"), 1, &["Added: Known finding unclean-remote-read"]);
+    expect(&folder, hunt, 1, &["Added: Known finding unclean-remote-read"]);
+    expect(&folder, &format!("{hunt} --set unclean=false"), 2, &["took no effect"]);
+}
+
+/// This mutant is KAFKA-15241.
+#[test]
+fn a_hunt_fails_a_known_bug_that_needs_an_unclean_election() {
+    let hunt = "hunt tiering/4.4+cursor-passes-epoch --effort 1 --until new";
+    expect(&Folder::new(), hunt, 1, &["closed-segments-uploaded"]);
 }
 
 #[test]
