@@ -185,7 +185,7 @@ fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
 #[ignore = "runs in the release pass"]
 fn the_correct_designs_keep_every_promise() {
     for flags in ["--compatible-with 4.3", "--compatible-with 4.4", ""] {
-        Sandbox::new().run(&format!("{TEST} --target reference --count 10 {flags}"), 0);
+        Sandbox::new().run(&format!("{TEST} --target reference {flags}"), 0);
     }
 }
 

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::sandbox::{Sandbox, assert_contains};
 use crate::test_command::{COORDINATOR, REPLICAS, TEST};
 
-const DRIVER: &str = "--target 'python3 driver.py' --count 2";
+const DRIVER: &str = "--target 'python3 driver.py' --count 5";
 const TRUNCATES_AT_START: (&str, &str) = ("self.truncate(keep)", "self.truncate(min(keep, self.high_watermark))");
 const IGNORES_EPOCHS: (&str, &str) = ("if message[\"epoch\"] != self.epoch:", "if False:");
 const NO_NETWORK: (&str, &str) = ("\"network\", ", "");

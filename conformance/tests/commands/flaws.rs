@@ -178,15 +178,14 @@ fn a_listed_harm_hides_no_other_cause() {
 
 #[test]
 fn a_list_is_stale_once_the_driver_declares_or_skips_something_else() {
-    let example = Example { count: 1, ..COORDINATORS };
     let sandbox = Sandbox::new();
-    example.accept(&sandbox, COORDINATORS.flaws[0]);
+    COORDINATORS.accept(&sandbox, COORDINATORS.flaws[0]);
     for change in [("\"timers\"", ""), ("\"expire\", ", "")] {
-        assert_ne!(example.test(&sandbox, &[COORDINATORS.flaws[0], change], "--expect known.yaml").0, 0);
+        assert_ne!(COORDINATORS.test(&sandbox, &[COORDINATORS.flaws[0], change], "--expect known.yaml").0, 0);
     }
     let sandbox = Sandbox::new();
-    assert_eq!(example.test(&sandbox, &[], "--expect known.yaml --update-expect").0, 0);
-    assert_eq!(example.test(&sandbox, &[("\"timers\"", "")], "--expect known.yaml").0, 3);
+    assert_eq!(COORDINATORS.test(&sandbox, &[], "--expect known.yaml --update-expect").0, 0);
+    assert_eq!(COORDINATORS.test(&sandbox, &[("\"timers\"", "")], "--expect known.yaml").0, 3);
 }
 
 #[test]

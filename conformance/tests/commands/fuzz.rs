@@ -23,7 +23,6 @@ fn a_planted_mutant_is_found_shrunk_and_saved() {
 }
 
 #[test]
-#[ignore = "runs in the release pass"]
 fn an_edited_trace_is_kept() {
     let sandbox = Sandbox::new();
     let fuzz = "fencepost-conformance fuzz --mutant abort-commits --out new";

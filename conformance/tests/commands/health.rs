@@ -7,17 +7,18 @@ use crate::test_command::{COORDINATOR, LOG, REPLICAS, TEST};
 const FAILING_DRIVER: &str = include_str!("../data/failing_driver.py");
 
 /// The law: if a driver skips, throws or stops from some step on, the run never exits with 0.
-fn assert_no_failing_driver_passes(code: &str, random_steps: usize) {
+fn assert_no_failing_driver_passes(code: &str, count: u32, random_steps: usize) {
     let sandbox = Sandbox::new();
     sandbox.write("driver.py", code);
     sandbox.write("failing.py", FAILING_DRIVER);
-    sandbox.run(&format!("{TEST} --count 1 --target 'python3 driver.py' --transcript lines"), 0);
+    sandbox.run(&format!("{TEST} --count {count} --target 'python3 driver.py' --transcript lines"), 0);
     let steps = sandbox.read("lines").matches("\"cmd\":\"step\"").count();
     // Without this control, a broken wrapper would fail every run too.
-    sandbox.run(&format!("{TEST} --count 1 --target 'python3 failing.py stops {} python3 driver.py'", steps + 1), 0);
+    sandbox
+        .run(&format!("{TEST} --count {count} --target 'python3 failing.py stops {} python3 driver.py'", steps + 1), 0);
     for step in sample(1..steps, random_steps).chain([steps]) {
         for mode in ["skips", "throws", "stops"] {
-            let line = format!("{TEST} --count 1 --target 'python3 failing.py {mode} {step} python3 driver.py'");
+            let line = format!("{TEST} --count {count} --target 'python3 failing.py {mode} {step} python3 driver.py'");
             let exit = sandbox.command(&line).output().unwrap().status.code();
             assert!(matches!(exit, Some(1 | 2)), "a driver that {mode} from step {step} of {steps} on: {exit:?}");
         }
@@ -26,14 +27,14 @@ fn assert_no_failing_driver_passes(code: &str, random_steps: usize) {
 
 #[test]
 fn a_coordinator_that_stops_working_never_passes() {
-    assert_no_failing_driver_passes(COORDINATOR, 1);
+    assert_no_failing_driver_passes(COORDINATOR, 1, 1);
 }
 
 #[test]
 #[ignore = "runs in the release pass"]
 fn no_example_that_stops_working_passes() {
     for code in [COORDINATOR, REPLICAS, LOG] {
-        assert_no_failing_driver_passes(code, 2);
+        assert_no_failing_driver_passes(code, 5, 1);
     }
 }
 

@@ -104,7 +104,7 @@ fn parallel_updates_keep_each_others_entries() {
 #[test]
 fn an_update_removes_the_entry_of_a_trace_that_no_target_has_to_pass() {
     let sandbox = Sandbox::new();
-    let replay = "fencepost-conformance replay --protocol fencing --expect list.yaml \
+    let replay = "fencepost-conformance replay --expect list.yaml \
                   --target \"python3 $CRATE/drivers/python/fencing_functions.py\"";
     sandbox.write("list.yaml", &format!("- {{trace: {BUG}, step: '1', message: m, reason: We fence.}}\n"));
     assert_contains(&sandbox.run(replay, 3), "no target has to pass it");

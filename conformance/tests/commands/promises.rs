@@ -21,6 +21,12 @@ fn broken(protocol: &str, design: &str, count: u32) -> BTreeSet<String> {
         .collect()
 }
 
+/// Most mistakes show in the first few histories, so it tries those first.
+fn assert_broken(protocol: &str, design: &str, promises: &BTreeSet<String>) {
+    let is_caught = [3, 20].into_iter().any(|count| broken(protocol, design, count).is_superset(promises));
+    assert!(is_caught, "{design} keeps one of {promises:?}");
+}
+
 /// The promises of the table, by the protocol and the design that break them.
 fn rows() -> BTreeMap<(&'static str, &'static str), BTreeSet<String>> {
     let page = include_str!("../../../docs/internals/promises.md");
@@ -39,7 +45,7 @@ fn the_mistake_of_one_row_per_protocol_breaks_its_promise() {
     let mut protocols = Vec::new();
     for promise in ["owner-accepted", "high-watermark-safe", "retention-honoured"] {
         let ((protocol, design), _) = rows().into_iter().find(|(_, promises)| promises.contains(promise)).unwrap();
-        assert!(broken(protocol, design, 1).contains(promise), "{design} keeps {promise}");
+        assert_broken(protocol, design, &[promise.to_owned()].into());
         protocols.push(protocol);
     }
     assert!(rows().keys().all(|(protocol, _)| protocols.contains(protocol)));
@@ -49,8 +55,6 @@ fn the_mistake_of_one_row_per_protocol_breaks_its_promise() {
 #[ignore = "runs in the release pass"]
 fn the_mistake_of_each_row_breaks_its_promise() {
     for ((protocol, design), promises) in rows() {
-        // Most mistakes show in the first history.
-        let is_caught = [1, 20].into_iter().any(|count| broken(protocol, design, count).is_superset(&promises));
-        assert!(is_caught, "{design} keeps one of {promises:?}");
+        assert_broken(protocol, design, &promises);
     }
 }

@@ -69,7 +69,7 @@ fn each_unsafe_high_watermark_fails_although_the_logs_converge() {
 #[test]
 fn a_high_watermark_that_is_hidden_or_never_rises_is_not_tested() {
     for change in [(", \"high_watermarks\"", ""), ("min([len(self.log), *self.positions.values()])", "0")] {
-        let report = example_with(&[change]).run(&format!("{TEST} --count 2"), 0);
+        let report = example_with(&[change]).run(&format!("{TEST} --count 5"), 0);
         assert_contains(&report, "not tested: it needs the feature high_watermarks");
     }
 }

@@ -34,7 +34,6 @@ fn check<'a>(report: &'a Value, rule: &str) -> &'a Value {
 }
 
 #[test]
-#[ignore = "runs in the release pass"]
 fn one_cause_gives_one_finding() {
     for (change, rule, text) in [
         ("rm *24.*", "missing", "offsets 24 to 35"),
