@@ -284,6 +284,13 @@ laws:
     budget: 20
     share: 90
     run: cargo test --release --workspace --test engine laws::pinned_hunts::no_hunt -- --nocapture
+  forgetting:
+    guards: A search that forgets, or omits wasted steps, has the full search's verdicts and paths.
+    needs: [tests]
+    cases: 32
+    budget: 10
+    share: 15
+    run: cargo test --release --workspace --test protocols forgetting::laws -- --nocapture
   reviews:
     guards: A design equals itself, and undoing a fix adds what applying it fixes.
     needs: [tests]

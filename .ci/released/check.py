@@ -35,6 +35,9 @@ def matrix(release: str, old: Path) -> None:
         rows = {row["configuration"]: row for row in today}
         for then in before:
             now = rows.get(then["configuration"], {})
+            # A stored row without these counts gets the full search.
+            if "reduced" not in then:
+                now.pop("reduced", None)
             # A stored matrix takes the results of later properties from the built-in one.
             now["vacuous"] = [one for one in now.get("vacuous", []) if one in known] or None
             changes |= {(then["configuration"], key) for key in then | now if then.get(key) != now.get(key)}
