@@ -291,6 +291,13 @@ laws:
     budget: 10
     share: 15
     run: cargo test --release --workspace --test protocols forgetting::laws -- --nocapture
+  fixes-and-advice:
+    guards: A fix moves a design only in its own direction, in any order, and the reports of `findings` keep their rules for any settings.
+    needs: [tests]
+    cases: 60
+    budget: 25
+    share: 10
+    run: cargo test --release --workspace --test engine -- --nocapture laws::assessments laws::a_fix_moves laws::the_order_of_fixes
   reviews:
     guards: A design equals itself, and undoing a fix adds what applying it fixes.
     needs: [tests]
