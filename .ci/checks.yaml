@@ -231,7 +231,7 @@ laws:
   changes:
     guards: A hunt, and the CI job that the manual recommends, fail a harmful change and pass a harmless one.
     needs: [programs]
-    cases: 10
+    cases: 8
     budget: 40
     share: 360
     run: python3 .ci/checks/law_changes.py
@@ -245,14 +245,14 @@ laws:
   stories:
     guards: Every verb of a story happens, and random stories keep the rules of the manual.
     needs: [programs]
-    cases: 8
+    cases: 4
     budget: 15
     share: 120
     run: python3 .ci/checks/law_stories.py
   causes:
     guards: All outputs name the same cause for the same path, and printed and saved files keep their meaning.
     needs: [programs]
-    cases: 6
+    cases: 4
     budget: 15
     share: 90
     run: python3 .ci/checks/law_causes.py

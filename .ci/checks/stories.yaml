@@ -1,4 +1,4 @@
-# The input of story_laws.py, for each model.
+# The input of law_stories.py, for each model.
 #
 #   stories   stories in which every verb happens
 #   releases  the releases on which a random story can run

@@ -368,7 +368,7 @@ pub(crate) fn harm_rank(protocol: &str, property: &str) -> usize {
     ranked.position(|id| *id == property).unwrap_or(usize::MAX)
 }
 
-/// True if the naming of causes may not remove a mutant, as with a real bug. `.ci/checks/recipe.py` measures with that.
+/// True if the naming of causes may not remove a mutant, as with a real bug. The law `changes` tests with that.
 pub(crate) fn keeps_mutant() -> bool {
     std::env::var_os("FENCEPOST_KEEP_MUTANT").is_some()
 }

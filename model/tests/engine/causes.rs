@@ -203,7 +203,7 @@ fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
     expect(&folder, "check tiering/fixed/size-after-upload --rule counts_offsets_once=false", 1, &["both-tiers"]);
 }
 
-/// A sample of the law `mutants` in `.ci/checks/cause_laws.py`. Kafka 4.4 has no such violation in these bounds.
+/// A sample of the rule `mutant` in the law `changes`. Kafka 4.4 has no such violation in these bounds.
 #[test]
 fn no_known_cause_explains_a_mutant() {
     let stale = "start.ends=1,0,0:start.read=1:unclean=1:appends=0,1,0:metadata=2:stale=1:commits=1:restarts=1";

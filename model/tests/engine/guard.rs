@@ -1,4 +1,4 @@
-//! A hunt can be repeated, and a hunt or a question notices what the user's change adds. `.ci/checks/recipe.py` tries every change.
+//! A hunt can be repeated, and a hunt or a question notices what the user's change adds. The law `changes` tries more changes.
 
 use std::collections::BTreeMap;
 use std::fs;

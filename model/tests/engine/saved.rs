@@ -1,4 +1,4 @@
-//! All outputs name one cause, and the files that we write keep their meaning. `.ci/checks/cause_laws.py` tries random ones.
+//! All outputs name one cause, and the files that we write keep their meaning. The law `causes` tries random ones.
 
 use std::fs;
 
