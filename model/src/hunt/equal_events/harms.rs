@@ -87,7 +87,8 @@ impl Hunt<'_> {
         let rank = |case: &Case| harm_rank(case.config.model(), case.property_id());
         let shows_it = |entry: &Entry| {
             let is_listed = entry.properties.contains(&case.property_name());
-            let is_as_bad = harmful.harm != Harm::Loses || rank(&entry.case) <= rank(&case);
+            // A milder violation must not stand for this one, although its cause is known to do this harm too.
+            let is_as_bad = rank(&entry.case) <= rank(&case);
             entry.is_added() && !entry.is_expected && is_listed && is_as_bad
         };
         if self.entries().iter().any(shows_it) {
