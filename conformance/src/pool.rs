@@ -30,7 +30,7 @@ pub(crate) fn for_each<T>(
     });
 }
 
-/// Like [`for_each`], but `collect` gets the results in the order of the items, and none after it has broken off.
+/// Like `for_each`, but `collect` gets the results in the order of the items, and none after it has broken off.
 /// So what it collects does not depend on `jobs`.
 pub fn in_order<T, R: Send>(
     jobs: usize,

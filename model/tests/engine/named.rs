@@ -84,11 +84,14 @@ fn assert_one_answer(name: &str) {
     println!("{summary}");
     let table: Vec<_> = summary.lines().skip_while(|line| !line.starts_with("    ")).collect();
     let has_fix = table[0].contains(" with ");
-    assert!(
-        has_fix != ["No rule of its model fixes it", "No safe fix"].iter().any(|why| words(&summary).contains(why))
-            && (code == 4 || !words(&summary).contains("did not confirm")),
-        "{summary}"
-    );
+    let says = |text: &str| words(&summary).contains(text);
+    if code == 4 {
+        // A table that was cut short may end before the column with the fix.
+        assert!(says("cut short"), "{summary}");
+    } else {
+        assert_ne!(has_fix, says("No rule of its model fixes it") || says("No safe fix"), "{summary}");
+        assert!(!says("did not confirm"), "{summary}");
+    }
     let shortest = number_after(table[1], "FAIL, ");
 
     // A run that is not the shortest comes after the shortest length, and never "fails in" its own.
