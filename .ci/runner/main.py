@@ -158,7 +158,7 @@ def main() -> int:
         checks = [check for check in checks if check.name in options.names]
     if options.list:
         for check in checks:
-            print(f"{check.name:18}{check.tier:8}{check.budget:5} s  {check.guards}")
+            print(f"{check.name:24}{check.tier:8}{check.budget:5} s  {check.guards}")
         return 0
     if not options.names:
         checks = [check for check in checks if check.tier != RELEASE]
