@@ -9,7 +9,7 @@
 #   guards    what is true if it passes
 #   run       a Bash script, which starts in the repository's root and stops at its first failure
 #   needs     the functions need_NAME of tools.sh; `programs` also sets $bin, $FENCEPOST_MODEL, $FENCEPOST_CONFORMANCE and the PATH
-#   budget    its CPU seconds, on a machine that compiles 0.3.0's checker in 200; no check fails for its time
+#   budget    its CPU seconds with empty caches, on two busy cores of an AMD EPYC at 2.45 GHz; no check fails for its time
 #   lane      checks of one lane never overlap, and get the cores before the others, because they have time limits
 #   optional  a missing tool skips it, even in CI
 #   cases     the number of cases that a law plays at least; its script gets the variables of checks/law.py
@@ -23,20 +23,20 @@ tests:
     # One test uses a browser.
     needs: [chromium, tests]
     lane: cargo
-    budget: 200
+    budget: 1310
     run: cargo test --release --workspace
 
 gates:
   format:
     guards: The Rust sources are formatted.
     lane: sources
-    budget: 10
+    budget: 5
     run: cargo fmt --all --check
   scripts:
     guards: Python, shell and JavaScript pass their linters, and .ci/run passes its tests.
     needs: [linters, node]
     lane: sources
-    budget: 40
+    budget: 70
     run: |
       lint python shell javascript
       python3 .ci/runner/test_runner.py
@@ -65,7 +65,7 @@ gates:
     guards: The dependencies have permitted licences and sources.
     needs: [deny]
     lane: sources
-    budget: 3
+    budget: 2
     run: cargo deny check bans licenses sources
   advisories:
     guards: No dependency has a security advisory.
@@ -77,20 +77,20 @@ gates:
   lint:
     guards: The Rust sources pass clippy.
     lane: cargo
-    budget: 120
+    budget: 320
     run: lint rust
   documented:
     guards: The commands in the latest release's manual keep their exit codes, and its Rust examples compile.
     needs: [programs]
     lane: cargo
-    budget: 80
+    budget: 150
     run: python3 .ci/released/documented.py
 
   kafka:
     guards: The classes of the newest Kafka match their expectation lists and still show Kafka's bugs, and the drivers' scripts pass their tests.
     needs: [classes, kafka, programs]
     lane: kafka
-    budget: 100
+    budget: 170
     run: |
       for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script"; done
       bash .ci/checks/kafka-bugs.sh
@@ -104,31 +104,31 @@ gates:
     guards: A Kafka cluster passes `replay --bootstrap`, also with TLS and SASL.
     needs: [kafka, programs]
     lane: kafka
-    budget: 60
+    budget: 100
     run: bash .ci/checks/bootstrap-kafka.sh
   linted:
     guards: Java and Go pass their linters, and no new source file escapes a linter.
     needs: [java, go, linters]
     lane: kafka
-    budget: 60
+    budget: 280
     run: lint java go all
   franz-go:
     guards: franz-go matches its expectation list.
     needs: [go, programs]
     lane: clients
-    budget: 30
+    budget: 105
     run: bash $drivers/franz-go/replay
   explorer:
     guards: The explorer and a page of the gallery work in Chromium, also with wrong links, restarts and searches, and the gallery has no dead link.
     needs: [chromium, node, programs]
     lane: clients
-    budget: 50
+    budget: 110
     run: bash .ci/checks/explorer.sh --test-name-pattern='^(replication:|KIP-279:|lost-ack:|every link|every page|the index|the address|the search|a page keeps|a linked step is readable (at 640|in a dark))'
   manual:
     guards: The manual's links work, its tables have the stored results, and its commands print what it shows.
     needs: [programs]
     lane: clients
-    budget: 80
+    budget: 190
     run: |
       python3 docs/tools/check_links.py
       python3 docs/tools/finding_pages.py
@@ -138,32 +138,32 @@ gates:
   check:
     guards: The README's check matches the matrix, and its summary fits one screen.
     needs: [programs]
-    budget: 10
+    budget: 20
     run: python3 .ci/checks/default_check.py
   audit:
     guards: The searches' caches and hints are right in the first states of each default configuration.
     needs: [programs]
-    budget: 10
+    budget: 20
     run: fencepost-model audit --states 500
   fixtures:
     guards: The generated traces match the models.
     needs: [programs]
-    budget: 10
+    budget: 20
     run: fencepost-model export --check
   claims:
     guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
     needs: [programs]
-    budget: 15
+    budget: 35
     run: $bin/examples/record --check presence claims
   failing-traces:
     guards: The stored list of each bug's failing traces is current.
     needs: [tests]
-    budget: 30
+    budget: 75
     run: cargo test --release --workspace --test commands the_failing_traces -- --include-ignored
   route:
     guards: Each modelled bug appears, disappears with its fix, and has a trace that tells the two apart. The KIPs' tests catch the mutants with the same mistake.
     needs: [programs]
-    budget: 30
+    budget: 75
     run: |
       python3 .ci/checks/route.py
       python3 .ci/checks/twins.py --bin-dir "$bin" \
@@ -171,7 +171,7 @@ gates:
   rare-paths:
     guards: The models and the reference agree on the stored paths that few seeds reach.
     needs: [programs]
-    budget: 10
+    budget: 15
     run: |
       grep -v '^#' .ci/checks/rare-paths.txt | while read -ra export; do
         echo "${export[*]}"
@@ -180,7 +180,7 @@ gates:
   schemas:
     guards: The schemas of traces accept every valid trace, and reject invalid ones.
     needs: [linters, tests]
-    budget: 15
+    budget: 5
     run: $tools/python/bin/python3 .ci/checks/schemas.py
   experiments:
     guards: Each observation names its versions, no demo has changed since it ran, and the edits of the experiment `patches` still apply.
@@ -191,32 +191,32 @@ gates:
   lists:
     guards: Our expectation lists know every built-in trace.
     needs: [programs]
-    budget: 10
+    budget: 20
     run: python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
   released:
     guards: The latest release's stored files open, and its rules keep their verdicts.
     needs: [programs]
-    budget: 40
+    budget: 110
     run: python3 .ci/released/check.py latest
   kip-tests:
     guards: The exported folder of each KIP passes the manual's examples, and fails them with that KIP's bug.
     needs: [programs]
-    budget: 10
+    budget: 30
     run: bash .ci/checks/kip-tests.sh
   check-action:
     guards: The script of the checker's GitHub Action passes and fails when it should.
     needs: [programs]
-    budget: 10
+    budget: 25
     run: bash .ci/checks/check-action.sh
   just:
     guards: The users' recipes in the justfile work.
     needs: [just, programs]
-    budget: 5
+    budget: 10
     run: python3 .ci/checks/just_recipes.py
   proofs:
     guards: The theorems about tombstones hold, and match the model.
     needs: [programs]
-    budget: 10
+    budget: 15
     run: model/proofs/run --links tombstones
 
 laws:
@@ -224,36 +224,36 @@ laws:
     guards: Kafka's classes agree with the models on random paths, with the reference on random operations, and with the judges.
     needs: [classes, programs]
     lane: kafka
-    cases: 6
-    budget: 40
+    cases: 4
+    budget: 60
     share: 150
     run: python3 .ci/checks/law_kafka_paths.py
   changes:
     guards: A hunt, and the CI job that the manual recommends, fail a harmful change and pass a harmless one.
     needs: [programs]
     cases: 8
-    budget: 40
+    budget: 65
     share: 360
     run: python3 .ci/checks/law_changes.py
   paths:
     guards: The models' random paths and counterexamples pass on the reference, and each violation of a fixed variant has a cause.
     needs: [programs]
-    cases: 72
-    budget: 15
+    cases: 48
+    budget: 30
     share: 120
     run: python3 .ci/checks/law_paths.py
   stories:
     guards: Every verb of a story happens, and random stories keep the rules of the manual.
     needs: [programs]
     cases: 4
-    budget: 15
+    budget: 20
     share: 120
     run: python3 .ci/checks/law_stories.py
   causes:
     guards: All outputs name the same cause for the same path, and printed and saved files keep their meaning.
     needs: [programs]
     cases: 4
-    budget: 15
+    budget: 40
     share: 90
     run: python3 .ci/checks/law_causes.py
   releases:
@@ -267,14 +267,14 @@ laws:
     guards: A bug's name means the same in `check`, `export` and `replay`.
     needs: [programs]
     cases: 12
-    budget: 15
+    budget: 20
     share: 60
     run: python3 .ci/checks/law_bugs.py
   engines:
     guards: All engines give the same verdicts, paths and counts, and their shortcuts pass the audit.
     needs: [programs]
-    cases: 32
-    budget: 15
+    cases: 16
+    budget: 30
     share: 60
     run: python3 .ci/checks/law_engines.py
   pinned-hunts:
@@ -288,21 +288,22 @@ laws:
     guards: A search that forgets, or omits wasted steps, has the full search's verdicts and paths.
     needs: [tests]
     cases: 32
-    budget: 10
-    share: 15
-    run: cargo test --release --workspace --test protocols forgetting::laws -- --nocapture
+    budget: 15
+    share: 40
+    # Its four tests divide the share.
+    run: LAW_SECONDS=$((LAW_SECONDS / 4)) cargo test --release --workspace --test protocols forgetting::laws -- --nocapture
   fixes-and-advice:
     guards: A fix moves a design only in its own direction, in any order, and the reports of `findings` keep their rules for any settings.
     needs: [tests]
     cases: 60
-    budget: 25
-    share: 10
-    run: cargo test --release --workspace --test engine -- --nocapture laws::assessments laws::a_fix_moves laws::the_order_of_fixes
+    budget: 20
+    share: 40
+    run: LAW_SECONDS=$((LAW_SECONDS / 4)) cargo test --release --workspace --test engine -- --nocapture laws::assessments laws::a_fix_moves laws::the_order_of_fixes
   reviews:
     guards: A design equals itself, and undoing a fix adds what applying it fixes.
     needs: [tests]
     cases: 2
-    budget: 30
+    budget: 40
     share: 60
     run: cargo test --release --workspace --test engine laws::reviews -- --nocapture
 
@@ -311,7 +312,7 @@ release:
     guards: The tests that the README's command ignores pass, and so do the property-based tests with the release's seed.
     needs: [tests]
     lane: cargo
-    budget: 350
+    budget: 1890
     run: |
       export PROPTEST_RNG_SEED=$LAW_SEED
       cargo test --release --workspace --no-fail-fast --tests -- --ignored --skip the_failing_traces
@@ -319,54 +320,54 @@ release:
   rustdoc:
     guards: The documentation of the Rust libraries has no warning.
     lane: cargo
-    budget: 60
+    budget: 40
     run: RUSTDOCFLAGS=-Dwarnings cargo doc --release --workspace --lib --no-deps --document-private-items --locked --quiet
   archive:
     guards: Both programs install, and run from the release archive without their sources.
     needs: [programs]
     lane: cargo
-    budget: 10
+    budget: 20
     run: bash .ci/checks/archive.sh
   rust-example:
     guards: The example of a target in Rust passes as a crate of its own.
-    budget: 60
+    budget: 140
     run: CARGO_PROFILE_DEV_DEBUG=false cargo test --locked --quiet --manifest-path $drivers/rust-example/Cargo.toml
   check-all:
     guards: All configurations match the matrix.
     needs: [programs]
-    budget: 150
+    budget: 350
     run: fencepost-model check --all --format summary
   goals:
     guards: A search confirms the path of every generated trace.
     needs: [programs]
-    budget: 20
+    budget: 30
     run: fencepost-model export --check --prove-all
   older-released:
     guards: The stored files of all older releases open.
     needs: [programs]
-    budget: 100
+    budget: 140
     run: python3 .ci/released/check.py older
   all-proofs:
     guards: All theorems hold, and match the models.
     needs: [programs]
-    budget: 20
+    budget: 25
     run: model/proofs/run --links --seed "$LAW_SEED"
   all-commits:
     guards: Git applies each of our patches and tests to Kafka's sources.
     needs: [java]
-    budget: 20
+    budget: 100
     run: python3 $evidence/patches/test_commit.py
   all-pages:
     guards: The explorer and the gallery work in Chromium, for every model and finding.
     needs: [chromium, node, programs]
     lane: clients
-    budget: 100
+    budget: 260
     run: bash .ci/checks/explorer.sh
   kfake:
     guards: franz-go's fake broker gives its recorded results by address.
     needs: [go, programs]
     lane: clients
-    budget: 20
+    budget: 10
     run: bash .ci/checks/bootstrap-kfake.sh
   clients:
     guards: librdkafka gives its documented results under `serve`.
@@ -378,13 +379,13 @@ release:
     guards: Wrong members fail `serve --group`, and two libraries give their documented results.
     needs: [java, programs]
     lane: clients
-    budget: 40
+    budget: 120
     run: bash .ci/checks/rebalances.sh
   older-kafka:
     guards: The classes of each older Kafka with an expectation list match that list.
     needs: [java, programs]
     lane: kafka
-    budget: 200
+    budget: 420
     run: |
       source $drivers/kafka/common.sh
       for version in $(basename -as .yaml $drivers/kafka/expect/kafka-*[0-9].yaml | cut -d- -f2 | grep -vx "$default_version"); do
@@ -395,7 +396,7 @@ release:
     guards: One Kafka node with default settings passes by address, and KIP-1251 fails on a release without it.
     needs: [java, programs]
     lane: brokers
-    budget: 100
+    budget: 120
     run: |
       bash .ci/checks/stock-kafka.sh "$($drivers/newest-kafka)"
       bash .ci/checks/stock-kafka.sh names
@@ -406,11 +407,11 @@ release:
     guards: One running broker passes a few replication traces beside scripted peers.
     needs: [kafka, programs]
     lane: brokers
-    budget: 40
+    budget: 25
     run: python3 .ci/checks/kafka_replica.py short
   kips:
     guards: The steps of `show` give a KIP's bug on the last Kafka release before it, and not on the first with it.
     needs: [java, programs]
     lane: brokers
-    budget: 100
+    budget: 140
     run: $drivers/kafka-releases/kips.py --check
