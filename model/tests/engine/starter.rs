@@ -54,7 +54,7 @@ fn the_starter_of_compaction_also_guards_the_fixed_variant() {
 #[test]
 #[ignore = "runs in the release pass"]
 fn the_other_starters_also_guard_their_fixed_variants() {
-    for protocol in sample(["replication", "consumer", "fencing", "classic", "controller", "gaps", "tiering"], 1) {
+    for protocol in ["replication", "consumer", "fencing", "classic", "controller", "gaps", "tiering"] {
         guards_its_property(&format!("{protocol}/fixed"), "starter-2");
     }
 }
