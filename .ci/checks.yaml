@@ -238,8 +238,8 @@ laws:
   paths:
     guards: The models' random paths and counterexamples pass on the reference, and each violation of a fixed variant has a cause.
     needs: [programs]
-    cases: 48
-    budget: 30
+    cases: 72
+    budget: 40
     share: 120
     run: python3 .ci/checks/law_paths.py
   stories:
