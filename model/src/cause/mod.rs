@@ -93,7 +93,7 @@ impl Cause {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
     }
 
-    /// Like [`Self::finding`], but also the finding that a known limit stands for. Reports name this one.
+    /// Like `finding`, but also the finding that a known limit stands for. Reports name this one.
     pub fn reported_finding(&self) -> Option<&'static Bug> {
         self.finding().or_else(|| self.limit()?.reporting_finding())
     }

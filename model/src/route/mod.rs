@@ -41,7 +41,7 @@ pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<&'static Bug> {
     kafka_bugs_named(name)
 }
 
-/// Like [`bugs_named`], for a caller that has run Kafka's protocols.
+/// Like `bugs_named`, for a caller that has run Kafka's protocols.
 pub fn kafka_bugs_named(name: &str) -> Vec<&'static Bug> {
     let resolved = Bug::among(Bug::of_kafka(), name).into_iter();
     // A name can mean one bug above its others, as `KIP-320` means the brokers' bug. `KIP-534` does not.

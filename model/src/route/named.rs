@@ -39,7 +39,7 @@ pub struct BugRun {
     pub(crate) path: Option<Indices>,
 }
 
-/// A [`BugRun`] with its model and its path.
+/// A `BugRun` with its model and its path.
 #[derive(Clone)]
 pub struct Violation {
     pub instance: Arc<dyn ModelInstance>,

@@ -139,7 +139,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Gives every broker, topic or client this value, which [`Setting::parse`] has returned.
+    /// Gives every broker, topic or client this value, which `Setting::parse` has returned.
     pub fn set(&mut self, setting: &'static Setting, text: String) {
         let value = Value::new(setting.name, text, "--set".to_owned(), Origin::Plain);
         self.entities.entry((Role::CommandLine, String::new())).or_default().values.insert(setting.name, vec![value]);
