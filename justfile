@@ -287,5 +287,5 @@ packages:
     folder=$(mktemp -d)
     trap 'rm -rf "$folder" "${CARGO_HOME:-$HOME/.cargo}"/registry/src/-*/fencepost-*' EXIT
     CARGO_TARGET_DIR=$folder CARGO_PROFILE_DEV_DEBUG=false \
-        cargo package --allow-dirty --quiet -p fencepost-outline -p fencepost-fixtures -p fencepost-reference
+        cargo package --allow-dirty --quiet -p fencepost-outline -p fencepost-terms -p fencepost-fixtures -p fencepost-reference
     bash .ci/checks/installed.sh package

@@ -82,9 +82,8 @@ pub mod engine {
 
     /// The traits of a protocol, its properties and its configurations.
     pub mod protocol {
-        pub use fencepost_engine::protocol::{
-            Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk, Walks,
-        };
+        pub use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Goal, Protocol, Tier, Walk, Walks};
+        pub use fencepost_registry::traces::Exported;
     }
 
     /// A state as a table of named values.

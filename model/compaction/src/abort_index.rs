@@ -12,7 +12,7 @@
 //! The model delivers a response batch by batch, so a marker carries what the rest of its response implies. That response
 //! has the rest of the leader's segment. A shorter one gives the same value, or the harmless offset after the marker.
 
-use fencepost_fixtures::variants::{IndexedStableOffset, OffsetIndexing};
+use fencepost_terms::variants::{IndexedStableOffset, OffsetIndexing};
 
 use super::Setting;
 use super::batch::{Batch, Kind, NONE};

@@ -2,7 +2,7 @@
 //!
 //! Every input is one step, which enters through `step.rs`.
 
-use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule, RoundAbort};
+use fencepost_terms::variants::{ClampRule, ClientHorizon, HorizonRule, RoundAbort};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

@@ -1,6 +1,6 @@
 //! The steps of a broker's cleaning round, as in `LogCleaner#cleanLog`.
 
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_terms::variants::HorizonRule;
 use smallvec::SmallVec;
 
 use super::Setting;

@@ -2,7 +2,7 @@
 //!
 //! See Kafka's `UnifiedLog`, `ProducerStateManager` and `TransactionIndex`.
 
-use fencepost_fixtures::variants::{CompactionRules, EmptiedMarker};
+use fencepost_terms::variants::{CompactionRules, EmptiedMarker};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

@@ -5,7 +5,7 @@
 //! `LogToClean`, and KIP-354 for the maximum lag. The second log only competes for the cleaner. It has one clean batch,
 //! and a number of dirty batches with the same key.
 
-use fencepost_fixtures::variants::FirstLog;
+use fencepost_terms::variants::FirstLog;
 
 use super::batch::Batch;
 use super::bounds::Bounds;

@@ -3,7 +3,7 @@
 //! See Kafka's `Cleaner#cleanSegments`, `#cleanInto`, `#shouldDiscardBatch`, `#shouldRetainRecord` and
 //! `MemoryRecords#filterTo`. To *stamp* a batch is to set its delete horizon.
 
-use fencepost_fixtures::variants::{HorizonRule, LastBatchBefore, LastOfRound, RemovalRule, StampRule};
+use fencepost_terms::variants::{HorizonRule, LastBatchBefore, LastOfRound, RemovalRule, StampRule};
 use smallvec::SmallVec;
 
 use super::Setting;

@@ -6,7 +6,7 @@
 //! content follows from the live state. An older snapshot can remember batches that are long gone, so a truncation always
 //! rebuilds the producers from the log alone.
 
-use fencepost_fixtures::variants::CompactionRules;
+use fencepost_terms::variants::CompactionRules;
 
 use super::batch::{Batch, NONE};
 use super::labels::Labels;

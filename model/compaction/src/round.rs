@@ -3,7 +3,7 @@
 //!
 //! See Kafka's `LogCleanerManager#grabFilthiestCompactedLog`, `#cleanableOffsets` and `Cleaner#buildOffsetMap`.
 
-use fencepost_fixtures::variants::{AbortedRule, HorizonRule, Worth};
+use fencepost_terms::variants::{AbortedRule, HorizonRule, Worth};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

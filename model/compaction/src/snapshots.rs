@@ -3,7 +3,7 @@
 //! See Kafka's `ProducerStateManager#truncateAndReload`, `UnifiedLog#rebuildProducerState` and `LogLoader`. A replica has
 //! snapshots only if the bound `snapshots` is set.
 
-use fencepost_fixtures::variants::{OutdatedSnapshot, SnapshotReplay};
+use fencepost_terms::variants::{OutdatedSnapshot, SnapshotReplay};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

@@ -2,7 +2,7 @@
 //! (`docs/protocols/consumers.md` 2, 3, 4 and 7). In Kafka, see `Metadata#updateLatestMetadata`,
 //! `SubscriptionState#maybeCompleteValidation` and `FetchCollector#handleInitializeErrors`.
 
-use fencepost_fixtures::variants::{
+use fencepost_terms::variants::{
     Confirmation, Detection, EpochMemory, TopicIdentity, UndefinedAnswer, UnknownDivergence,
 };
 

@@ -3,7 +3,7 @@
 //! A response repeats its request, which a real client would remember instead. Some responses also carry the broker's
 //! whole log. Apart from the fetched records, that log is ghost state: only the properties read it.
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::log::{Epoch, EpochEnd, Log, Offset};

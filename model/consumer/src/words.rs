@@ -2,7 +2,7 @@
 
 use super::log::{Epoch, EpochEnd, Kind, Offset, Record, UNDEFINED};
 use super::message::{Fetched, Heard, Msg, NOBODY, Position, Purpose, Refusal, Spec};
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 /// Returns the name of the broker with index `id`: A, B or C.
 #[must_use]

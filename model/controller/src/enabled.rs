@@ -1,7 +1,7 @@
 //! The steps that are possible in a state, in ascending order. Every fault and request is possible whenever its budget
 //! lasts and its subject exists.
 
-use fencepost_fixtures::variants::controller::UncleanRecovery;
+use fencepost_terms::variants::controller::UncleanRecovery;
 
 use super::brokers::{Broker, Brokers, Process};
 use super::labels::Labels;

@@ -3,7 +3,7 @@
 //! Kafka's rules call each function at the place where its fix acts. Under Kafka's own rules, each does nothing or returns
 //! false, `None` or an empty set. A function has the name of its rule, or names the rule in its comment.
 
-use fencepost_fixtures::variants::controller::UncleanRecovery;
+use fencepost_terms::variants::controller::UncleanRecovery;
 
 use super::brokers::{Broker, Leader, Log};
 use super::change::Change;

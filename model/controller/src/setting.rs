@@ -1,6 +1,6 @@
 //! The parameters of a run: rules, bugs and bounds.
 
-use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_terms::variants::controller::ControllerRules;
 use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;

@@ -13,7 +13,7 @@ use std::fmt;
 use std::net::{IpAddr, SocketAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
-use fencepost_fixtures::program::{invisible, lines, read_text};
+use fencepost_terms::input::{invisible, lines, read_text};
 
 /// The addresses of one process.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use serde::Serialize;
 
-use fencepost_fixtures::program::counted;
+use fencepost_terms::text::counted;
 
 use super::protocol::Protocol;
 use super::world::ActionOf;

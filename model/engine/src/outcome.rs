@@ -1,6 +1,6 @@
 //! What a model declares about its steps and states, so that `comparison` can judge a fix.
 
-use fencepost_fixtures::service::Service;
+use fencepost_terms::service::Service;
 
 use super::protocol::Protocol;
 use super::world::{ActionOf, World, WorldState};

@@ -1,14 +1,12 @@
-//! The traits that a protocol implements for the checker, the explorer and the exporter.
+//! The traits that a protocol implements for the checker and the explorer.
 //!
 //! [`Protocol`] is the model: its actors, messages, timers, properties and text descriptions. [`Catalogue`] lists its
-//! configurations, and the violations and steps to export as traces. [`Exported`] converts a path of the model into a
-//! trace.
+//! configurations, and the violations and steps to export as traces.
 
 use std::fmt;
 use std::hash::Hash;
 
-use fencepost_fixtures::trace::{Header, Protocol as TraceProtocol, TraceId};
-use fencepost_fixtures::{Document, KafkaError};
+use fencepost_terms::TraceId;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::Actor;
@@ -311,66 +309,4 @@ pub enum Aim {
     Violation(&'static str),
     /// A step that has all of these labels.
     Label(Vec<&'static str>),
-}
-
-/// Converts paths of the model into traces.
-///
-/// A protocol without traces uses the defaults. Exporting a trace then fails, and all other commands work.
-///
-/// The caller passes a header with the trace's id, title, protocol, origin and citations. The model adds the variant, the
-/// mutant, `holds_for` and the decisive step.
-///
-/// A protocol implements this for itself. The built-in ones have separate types for it in `fencepost-model`, which is quick to
-/// compile because it is not optimised.
-pub trait Exported<P: Catalogue = Self> {
-    /// The protocol of the trace format that the traces belong to. Several models can share one.
-    const TRACES: TraceProtocol = TraceProtocol::Replication;
-    /// The errors that the protocol's responses can carry. `export` reports those that appear in no trace.
-    const ERRORS: &'static [KafkaError] = &[];
-
-    /// Returns the reason why a label or error deliberately appears in no trace, for the report of `export`.
-    ///
-    /// `None` means that the gap is not intended.
-    #[must_use]
-    fn unreached(_label: &str) -> Option<&'static str> {
-        None
-    }
-    /// Converts the path to a goal, or a random path, into a trace.
-    ///
-    /// If a counterexample violates a property about messages that are still in flight, the trace ends with the harmful
-    /// delivery. A step can also list requests that the target must reject, if the trace has not yet tested that kind
-    /// of rejection.
-    fn trace(_: Header, _: Option<&Goal>, _: &World<P>, _: &Walk<P>) -> Result<Document, String> {
-        Err(no_traces(P::NAME))
-    }
-    /// Builds the twin of a goal's counterexample, which repeats its choices under the fixed variant.
-    fn twin(header: Header, goal: &Goal, world: &World<P>, walk: &Walk<P>) -> Result<Document, String> {
-        Self::trace(header, Some(goal), world, walk)
-    }
-    /// The trace of a counterexample's steps in `fixed`, which is any other design with the same bounds. `header` has the
-    /// origin of a path in that design. `None` if no trace has those steps, or if the results are the same.
-    fn twin_in(
-        fixed: &World<P>,
-        header: Header,
-        goal: &Goal,
-        _world: &World<P>,
-        walk: &Walk<P>,
-    ) -> Result<Option<Document>, String> {
-        Ok(Self::trace(header, Some(goal), fixed, walk).ok())
-    }
-    /// The result of [`Self::twin_in`] with further steps, if it ends before a client could see the fix work.
-    fn continued_twin(_fixed: &World<P>, _twin: &Document, _: &World<P>, _: &Walk<P>) -> Option<Document> {
-        None
-    }
-    /// Runs a trace's inputs in a configuration, and compares the results. `None` if the model cannot do that.
-    #[must_use]
-    fn passes_trace(_: &P, _: &Document) -> Option<bool> {
-        None
-    }
-}
-
-/// The error for a model that cannot write a trace.
-#[must_use]
-pub fn no_traces(protocol: &str) -> String {
-    format!("the protocol {protocol} does not export traces")
 }

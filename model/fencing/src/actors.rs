@@ -251,7 +251,7 @@ pub fn read(
     coordinator: &mut Coordinator,
     fetch: &Fetch,
     labels: &mut Labels,
-) -> Result<u8, fencepost_fixtures::KafkaError> {
+) -> Result<u8, fencepost_terms::KafkaError> {
     coordinator.check_fetch(setting, fetch.slot, fetch.epoch, labels)?;
     coordinator.read(setting, fetch.partition, fetch.stable, labels)
 }

@@ -1,8 +1,8 @@
 //! Offset commits, transactional commits, transaction markers and offset fetches (`docs/protocols/fencing.md` 3;
 //! `ConsumerGroup#validateOffsetCommit`, `OffsetMetadataManager`).
 
-use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{CommitCheck, CurrentEpoch, FencingRules, Release};
+use fencepost_terms::KafkaError;
+use fencepost_terms::variants::{CommitCheck, CurrentEpoch, FencingRules, Release};
 
 use super::Setting;
 use super::bounds::MAX_SLOTS;

@@ -1,8 +1,8 @@
 //! The consumer actor. It follows the Java client, or one of the client rules that KIP-1251 rejected
 //! (`docs/protocols/fencing.md` 5).
 
-use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{ClientRule, HeartbeatFields};
+use fencepost_terms::KafkaError;
+use fencepost_terms::variants::{ClientRule, HeartbeatFields};
 use serde::{Deserialize, Serialize};
 
 use super::actors::Input;

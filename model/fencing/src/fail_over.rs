@@ -9,8 +9,8 @@
 //! high watermark, or with the bound `surviving_writes` also the latest one. The model lacks the states in between.
 //! With the bound `failed_writes`, the same coordinator can also go back to the state at the high watermark.
 
-use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
+use fencepost_terms::KafkaError;
+use fencepost_terms::variants::{CommitCheck, FencingRules, Release};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

@@ -3,7 +3,7 @@
 //! The consumers join in reverse order, and the target gives every partition to the first consumer. The others then
 //! send heartbeats until all members have the same epoch. The member that creates the group gets epoch 1.
 
-use fencepost_fixtures::variants::FencingRules;
+use fencepost_terms::variants::FencingRules;
 
 use super::Setting;
 use super::actors::{MAX_CONSUMERS, Start, instance_of};

@@ -2,7 +2,7 @@
 //!
 //! Stored paths identify actions by the order of both enums. Append new variants, and never insert them.
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::partitions::Partitions;

@@ -3,7 +3,7 @@
 //! An actor either starts a step by itself, which Stateright calls a timer, or receives a message. Any message in flight
 //! can arrive next, so those steps have no guard.
 
-use fencepost_fixtures::variants::ClientRule;
+use fencepost_terms::variants::ClientRule;
 
 use super::Setting;
 use super::actors::{Broker, Effect, commit_request, heartbeat_request, instance_of, read};

@@ -1,6 +1,6 @@
 //! The mutants of the commit check. They change its inputs or its result here, so that [`check_partition`] has only Kafka's logic.
 
-use fencepost_fixtures::variants::CommitCheck;
+use fencepost_terms::variants::CommitCheck;
 
 use super::commit::check_partition;
 use super::coordinator::Member;

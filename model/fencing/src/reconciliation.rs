@@ -13,7 +13,7 @@
 //! b                                                          STABLE     epoch 3  t-1@3
 //! ```
 
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
+use fencepost_terms::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
 
 use super::Setting;
 use super::coordinator::{Coordinator, Member, Phase};

@@ -23,7 +23,7 @@ pub fn message(setting: &Setting, msg: &Msg) -> String {
 
 pub(crate) fn message_words(members: u8, msg: &Msg, partitions: impl Fn(Partitions) -> String) -> String {
     let ending = |commit: bool| if commit { "commit" } else { "abort" };
-    let outcome = |error: Option<fencepost_fixtures::KafkaError>| match error {
+    let outcome = |error: Option<fencepost_terms::KafkaError>| match error {
         Some(error) => error.to_string(),
         None => "accepted".to_owned(),
     };

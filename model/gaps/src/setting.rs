@@ -1,6 +1,6 @@
 //! The parameters of a run: rules, bugs and bounds.
 
-pub use fencepost_fixtures::variants::gaps::GapRules as Rules;
+pub use fencepost_terms::variants::gaps::GapRules as Rules;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumMessage, VariantArray};
 

@@ -32,9 +32,10 @@ pub use self::shorthand::variant_of_release;
 pub use self::traces::RenderError;
 use fencepost_engine::compiled::Compiled;
 pub use fencepost_engine::harness::{GENERAL, STARTERS};
-use fencepost_engine::protocol::{Catalogue, Exported, Goal};
+use fencepost_engine::protocol::{Catalogue, Goal};
 use fencepost_engine::reads::Reads;
 use fencepost_engine::state_space::StateSpace;
+use traces::Exported;
 
 /// The model of every protocol that a user has registered. No built-in data has this name.
 pub const OWN_MODEL: &str = "(own)";

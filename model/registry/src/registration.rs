@@ -1,7 +1,8 @@
 //! How the registry runs a protocol.
 
+use crate::traces::Exported;
 use fencepost_engine::compiled::Compiled;
-use fencepost_engine::protocol::{Catalogue, Exported};
+use fencepost_engine::protocol::Catalogue;
 
 use super::OWN_MODEL;
 use super::traces::{ExporterOf, exporter};

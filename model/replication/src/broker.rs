@@ -3,7 +3,7 @@
 //! [`leader`](super::leader) and [`follower`](super::follower) implement the two roles. [`metadata`](super::metadata)
 //! switches between them.
 
-use fencepost_fixtures::variants::EpochMark;
+use fencepost_terms::variants::EpochMark;
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

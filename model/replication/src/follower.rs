@@ -4,7 +4,7 @@
 //! A follower has one fetcher thread per broker, each with at most one request in flight. The fetcher sends its next
 //! request in the same step that makes it ready, unless it is waiting for a response or backing off.
 
-use fencepost_fixtures::variants::{LateAnswer, TruncationRule};
+use fencepost_terms::variants::{LateAnswer, TruncationRule};
 
 use super::broker::Handler;
 use super::controller::NOBODY;

@@ -19,7 +19,7 @@
 //! the fetcher appends the batch        e1       e0       equal log ends, so the stale copy replaces the log
 //! ```
 
-use fencepost_fixtures::variants::{FutureReplica, FutureSwap, FutureUnknownEpoch, MovedEpoch};
+use fencepost_terms::variants::{FutureReplica, FutureSwap, FutureUnknownEpoch, MovedEpoch};
 use serde::{Deserialize, Serialize};
 
 use super::broker::Handler;

@@ -3,7 +3,7 @@
 //! See `docs/protocols/replication.md` 3 and `docs/protocols/replication.md` 4, and Kafka's `Partition` and
 //! `ReplicaManager`.
 
-use fencepost_fixtures::variants::{
+use fencepost_terms::variants::{
     AnsweredEpoch, EpochMark, FollowerState, RemoteState, ReplicationRules, RequestEpoch, TruncationRule,
     WatermarkCheck,
 };

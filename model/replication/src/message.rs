@@ -3,7 +3,7 @@
 //! Stored paths depend on the order of the variants of [`Msg`] and [`Timer`]. Append new variants, and never insert
 //! them.
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 use serde::{Deserialize, Serialize};
 
 use super::controller::Image;

@@ -3,7 +3,7 @@
 //! See Kafka's `TopicDelta`, `Partition#makeLeader` and `Partition#makeFollower`. A broker that applies several records
 //! at once compares only the states before and after them, so it can miss a whole leader epoch.
 
-use fencepost_fixtures::variants::{EpochMark, FollowerState, KnownRecord, RemoteState};
+use fencepost_terms::variants::{EpochMark, FollowerState, KnownRecord, RemoteState};
 
 use super::broker::{Broker, Handler};
 use super::controller::{Image, NOBODY, bit};

@@ -3,7 +3,7 @@
 //! It sees each step from outside: the state before, the input, the real output and the state after. Only it writes ghost
 //! state, in the actors and in their messages, and no handler reads that.
 
-use fencepost_fixtures::variants::{LateAnswer, ReplicationRules};
+use fencepost_terms::variants::{LateAnswer, ReplicationRules};
 
 use super::bounds::Bounds;
 use super::broker::{Broker, Effect};

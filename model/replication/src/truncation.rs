@@ -3,7 +3,7 @@
 //! Followers and future replicas choose the offset in the same way. See Kafka's
 //! `AbstractFetcherThread#getOffsetTruncationState` and `UnifiedLog#truncateTo`.
 
-use fencepost_fixtures::variants::{BatchCut, FutureMark};
+use fencepost_terms::variants::{BatchCut, FutureMark};
 
 use super::broker::Handler;
 use super::epochs::{EpochEnd, Epochs};

@@ -1,13 +1,14 @@
 //! What the exports of Kafka's four main models share. Each model renders its steps, and these functions write the headers.
 
 use fencepost_engine::harness::goal_list;
-use fencepost_engine::protocol::{Catalogue, Exported, Goal, Walk};
+use fencepost_engine::protocol::{Catalogue, Goal, Walk};
 use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Trace, Vocabulary};
 use fencepost_fixtures::variants::{self, Variant};
+use fencepost_registry::traces::Exported;
 
 /// The body of a trace, with the variants that pass it.
 pub(crate) struct Rendered<V: Vocabulary> {

@@ -18,6 +18,7 @@ mod gaps;
 mod rendering;
 pub mod replication;
 mod tiering;
+mod tla;
 
 use fencepost_classic::Classic;
 use fencepost_compaction::Compaction;
@@ -47,8 +48,8 @@ pub fn of(instance: &dyn ModelInstance) -> Box<dyn Exporter + '_> {
         "gaps" => exporter::<Gaps, gaps::Traces>(instance),
         "controller" => exporter::<Controller, controller::Traces>(instance),
         "tiering" => exporter::<Tiering, tiering::Traces>(instance),
-        "tla-parity" => exporter::<Tla<variants::Replication>, Tla<variants::Replication>>(instance),
-        "tla-parity-async-isr" => exporter::<Tla<AsyncIsr>, Tla<AsyncIsr>>(instance),
+        "tla-parity" => exporter::<Tla<variants::Replication>, tla::Traces>(instance),
+        "tla-parity-async-isr" => exporter::<Tla<AsyncIsr>, tla::Traces>(instance),
         _ => instance.own_exporter().expect("every built-in model is listed here"),
     }
 }

@@ -4,11 +4,12 @@ use std::borrow::Cow;
 use std::fmt;
 
 use clap::Parser;
-use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Exported, Protocol, Tier};
+use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Protocol, Tier};
 use fencepost_engine::reads::{Reads, Scope};
 use fencepost_engine::world::{ActionOf, Envelope, WorldState};
 use fencepost_model::testing::{Program, run};
 use fencepost_registry::Registry;
+use fencepost_registry::traces::Exported;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 

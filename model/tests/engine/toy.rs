@@ -10,12 +10,13 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use fencepost_engine::protocol::{Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk, Walks};
+use fencepost_engine::protocol::{Aim, Catalogue, Claim, Configuration, Goal, Protocol, Tier, Walk, Walks};
 use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use fencepost_fixtures::fencing::{Configure, GroupType, Operation, State as TraceState};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as TraceProtocol, Step, TraceId};
 use fencepost_fixtures::{Document, KafkaError, Trace};
 use fencepost_registry::Registry;
+use fencepost_registry::traces::Exported;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 

@@ -9,11 +9,12 @@ use fencepost_compaction::message::{Msg, Timer};
 use fencepost_compaction::mutant::Mutant;
 use fencepost_compaction::recovery::Moment;
 use fencepost_engine::parts::bugs::Bugs;
-use fencepost_engine::protocol::{Exported as _, Protocol as _};
+use fencepost_engine::protocol::Protocol as _;
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::traces;
+use fencepost_registry::traces::Exported as _;
 use stateright::Model as _;
 
 const VALUE: Timer = Timer::Write { producer: 0, key: 0, tombstone: false };

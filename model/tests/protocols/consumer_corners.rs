@@ -3,13 +3,13 @@
 
 use fencepost_consumer::bounds::{Bounds, Commits, Start};
 use fencepost_consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
-use fencepost_engine::protocol::Exported;
 use fencepost_engine::world::World;
 use fencepost_fixtures::trace::Trace;
 use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::traces::consumer::Traces;
 use fencepost_model::traces::consumer::steps::{Choice, Rendering};
+use fencepost_registry::traces::Exported;
 use stateright::Model;
 
 /// Broker A has two records, which the consumer has read. Brokers B and C have only the first.

@@ -3,7 +3,7 @@
 //! A run chooses segments by the log start offset, by time and by size. It moves the log start offset past them, and then deletes
 //! them one by one. Last, it deletes the segments whose epochs all precede the leader's earliest one.
 
-use fencepost_fixtures::variants::tiering::TieringRules;
+use fencepost_terms::variants::tiering::TieringRules;
 use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;

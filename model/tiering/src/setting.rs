@@ -1,7 +1,7 @@
 //! The parameters of a run: rules, mutants and bounds.
 
-use fencepost_fixtures::variants::gaps::GapRules;
-use fencepost_fixtures::variants::tiering::TieringRules;
+use fencepost_terms::variants::gaps::GapRules;
+use fencepost_terms::variants::tiering::TieringRules;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumMessage, VariantArray};

@@ -7,14 +7,12 @@ use std::borrow::Cow;
 use std::fmt::{self, Debug};
 use std::hash::Hash;
 
-use fencepost_fixtures::Document;
-use fencepost_fixtures::trace::Header;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
 
 use fencepost_engine::diagram::Diagram;
-use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
+use fencepost_engine::protocol::{Catalogue, Claim, Configuration, Goal, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene, last_step};
 use fencepost_engine::shortcuts::Shortcuts;
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
@@ -115,9 +113,6 @@ impl<M> Tla<M> {
         module
     }
 }
-
-const NO_TRACE: &str = "a TLA+ module has atomic steps, without any message that a target could be sent; its paths can \
-                        be checked, explored and shown, but they are no traces";
 
 impl<M: Module> Protocol for Tla<M> {
     type Msg = NoMessage;
@@ -223,11 +218,5 @@ impl<M: Module> Catalogue for Tla<M> {
     }
     fn goals() -> Vec<Goal> {
         Vec::new()
-    }
-}
-
-impl<M: Module> Exported for Tla<M> {
-    fn trace(_: Header, _: Option<&Goal>, _: &World<Self>, _: &Walk<Self>) -> Result<Document, String> {
-        Err(NO_TRACE.to_owned())
     }
 }

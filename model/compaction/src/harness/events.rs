@@ -1,6 +1,6 @@
 //! The faults of the compaction model, and the events that triggers name.
 
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_terms::variants::HorizonRule;
 
 use crate::actors::ActorState;
 use crate::batch::{Batch, Kind, NONE};

@@ -1,6 +1,6 @@
 //! Compares each batch of a group with its cleaned copy.
 
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_terms::variants::HorizonRule;
 
 use super::rounds::is_superseded;
 use super::{bit, write_time};

@@ -1,6 +1,6 @@
 //! Judges that a request took effect, and that nothing else changed. The batches that a swap changes are judged elsewhere.
 
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_terms::variants::HorizonRule;
 
 use super::{bit, write_time};
 use crate::Setting;

@@ -1,6 +1,6 @@
 //! Judges the range of a cleaning round, its swaps and its checkpoint.
 
-use fencepost_fixtures::variants::Worth;
+use fencepost_terms::variants::Worth;
 
 use super::{bit, first_dirty};
 use crate::Setting;

@@ -2,7 +2,7 @@
 //!
 //! A whole round can be one step, so most of these describe the state before the round that is put to the test.
 
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_terms::variants::HorizonRule;
 
 use super::State;
 use crate::batch::{Batch, Kind, NONE, Record};

@@ -1,6 +1,6 @@
 //! The application's calls: assign, seek, commit and restart (`docs/protocols/consumers.md` 5; `KafkaConsumer`).
 
-use fencepost_fixtures::variants::{Detection, EpochMemory};
+use fencepost_terms::variants::{Detection, EpochMemory};
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::Setting;

@@ -1,6 +1,6 @@
 //! Fetch requests and their responses (`docs/protocols/consumers.md` 4; `FetchCollector`).
 
-use fencepost_fixtures::variants::{LateFetch, TopicIdentity};
+use fencepost_terms::variants::{LateFetch, TopicIdentity};
 
 use super::{Client, Effect, State, Thrown};
 use crate::Setting;

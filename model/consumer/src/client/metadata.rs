@@ -1,6 +1,6 @@
 //! How the consumer learns of a new leader or a recreated topic (`docs/protocols/consumers.md` 2, 8; `Metadata`).
 
-use fencepost_fixtures::variants::TopicIdentity;
+use fencepost_terms::variants::TopicIdentity;
 
 use super::position::skips_validation;
 use super::{Client, Effect, State, Thrown};

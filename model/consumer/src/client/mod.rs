@@ -9,7 +9,7 @@ mod fetch;
 mod metadata;
 mod position;
 
-use fencepost_fixtures::variants::{Detection, EpochMemory};
+use fencepost_terms::variants::{Detection, EpochMemory};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 

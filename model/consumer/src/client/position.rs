@@ -1,6 +1,6 @@
 //! How a position is validated and reset (`docs/protocols/consumers.md` 1 to 3; `SubscriptionState`, `OffsetFetcher`).
 
-use fencepost_fixtures::variants::{ConsumerRules, Detection, ResetEpoch, UndefinedAnswer};
+use fencepost_terms::variants::{ConsumerRules, Detection, ResetEpoch, UndefinedAnswer};
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::Setting;

@@ -1,6 +1,6 @@
 //! The names of the consumer model's steps in stories, and the reasons why one cannot happen.
 
-use fencepost_fixtures::variants::Lookup;
+use fencepost_terms::variants::Lookup;
 
 use crate::actors::Actors;
 use crate::bounds::{Bounds, Commits};

@@ -1,7 +1,7 @@
 //! Checks `poll-returns-fetched` (P5-poll), `position-follows-calls` (P5-position), `consumer-keeps-fetching` (P7e), and the
 //! divergent offset for `truncation-throws` (P5-exception).
 
-use fencepost_fixtures::variants::Detection;
+use fencepost_terms::variants::Detection;
 
 use super::{Step, is_hidden};
 use crate::bounds::Commits;

@@ -1,9 +1,9 @@
-//! The parameters of a run. `fencepost_fixtures::variants` defines the rules, and the value of each in every variant.
+//! The parameters of a run. `fencepost_terms::variants` defines the rules, and the value of each in every variant.
 
 pub mod bounds;
 pub mod mutant;
 
-use fencepost_fixtures::variants::{ConsumerRules, Detection};
+use fencepost_terms::variants::{ConsumerRules, Detection};
 
 use self::bounds::Bounds;
 use self::mutant::Mutant;

@@ -1,6 +1,6 @@
 //! The variants, the named bounds, and the keys that users can set.
 
-use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_terms::variants::controller::ControllerRules;
 use serde_json::json;
 
 use super::display::NAMES;

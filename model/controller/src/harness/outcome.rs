@@ -4,7 +4,7 @@ use crate::cluster::Cluster;
 use crate::message::Step;
 use crate::metadata::Set;
 use fencepost_engine::outcome::{Impact, Role};
-use fencepost_fixtures::service::Service;
+use fencepost_terms::service::Service;
 
 impl Step {
     pub(super) fn role(self) -> Role {

@@ -1,6 +1,6 @@
 //! Decides whether the changed design is worse than its baseline after the same events.
 
-use fencepost_fixtures::service::Service;
+use fencepost_terms::service::Service;
 use strum::VariantArray;
 
 use super::graph::Node;

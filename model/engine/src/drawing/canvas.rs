@@ -4,7 +4,7 @@
 
 use std::fmt::Write;
 
-use fencepost_fixtures::program::wrap;
+use fencepost_terms::text::wrap;
 
 /// Sizes in pixels.
 pub(super) const WIDTH: usize = 840;

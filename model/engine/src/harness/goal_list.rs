@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 use std::str::FromStr;
 
-use fencepost_fixtures::TraceId;
+use fencepost_terms::TraceId;
 
 use super::scenario::Violation;
 use crate::protocol::{Aim, Goal};

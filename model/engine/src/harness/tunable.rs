@@ -1,7 +1,7 @@
 //! What a protocol provides so that users can combine its variants, mutants and bounds freely.
 
-use fencepost_fixtures::trace::Protocol as TraceProtocol;
-pub use fencepost_fixtures::variants::values::Variant;
+use fencepost_terms::Protocol as TraceProtocol;
+pub use fencepost_terms::variants::values::Variant;
 use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::ops::{BitAnd, BitOr, Not};
 
-use fencepost_fixtures::names::TopicPartition;
+use fencepost_terms::names::TopicPartition;
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of partitions in a configuration, over both topics.

@@ -1,7 +1,7 @@
 //! Computes and installs a target assignment. With `assignor_offload`, those are two steps, and the group can change in
 //! between (KAFKA-20292; `GroupMetadataManager#handleOffloadedConsumerTargetAssignmentResult`).
 
-use fencepost_fixtures::variants::{FencingRules, Release};
+use fencepost_terms::variants::{FencingRules, Release};
 use serde::{Deserialize, Serialize};
 
 use super::Coordinator;

@@ -1,7 +1,7 @@
 //! Heartbeat handling (`docs/protocols/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
-use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{FencingRules, RevocationSent, StaticRejoin};
+use fencepost_terms::KafkaError;
+use fencepost_terms::variants::{FencingRules, RevocationSent, StaticRejoin};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
 use crate::Setting;

@@ -1,7 +1,7 @@
 //! Leave requests, and the removal of members after a timeout (`docs/protocols/fencing.md` 2.6, 2.8 and 2.9).
 
-use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{FencingRules, StaticLeave};
+use fencepost_terms::KafkaError;
+use fencepost_terms::variants::{FencingRules, StaticLeave};
 
 use super::{ABSENT, AWAY, Coordinator, Member, Run};
 use crate::Setting;

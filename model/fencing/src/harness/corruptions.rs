@@ -11,7 +11,7 @@ use fencepost_unit_tests::corruptions::Kind::{
 };
 use fencepost_unit_tests::corruptions::check;
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 fn at_coordinator(bounds: &str, cases: &[Case<Broker, Input, Effect>]) {
     check::<Fencing, _, _, _>(&format!("fencing/fixed/general:{bounds}"), cases);

@@ -1,7 +1,7 @@
 //! The faults of the fencing model, and the events that triggers name.
 
-use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::Release;
+use fencepost_terms::KafkaError;
+use fencepost_terms::variants::Release;
 
 use crate::Fencing;
 use crate::actors::{ActorState, Broker, Input, Role};

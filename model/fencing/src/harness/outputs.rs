@@ -3,7 +3,7 @@
 use fencepost_engine::outcome::Output;
 use fencepost_engine::protocol::Protocol;
 use fencepost_engine::world::{ActionOf, Envelope, WorldState};
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 use crate::Fencing;
 use crate::message::Msg;

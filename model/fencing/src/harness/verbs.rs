@@ -1,6 +1,6 @@
 //! The names of the fencing model's steps in stories, and the reasons why one cannot happen.
 
-use fencepost_fixtures::variants::ClientRule;
+use fencepost_terms::variants::ClientRule;
 
 use crate::actors::Role;
 use crate::bounds::Bounds;

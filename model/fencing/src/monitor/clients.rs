@@ -1,6 +1,6 @@
 //! Checks `client-follows-responses` (S19), on which the coordinator's promises to an application depend.
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 use crate::actors::Input;
 use crate::consumer::{Consumer, Life};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 use super::{Step, response};
 use crate::Fencing;

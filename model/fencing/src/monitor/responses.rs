@@ -1,6 +1,6 @@
 //! Checks `response-fits-request` (S17) and `rejection-changes-nothing` (S8), and that a success is durable (S10).
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 use super::offsets::Offset;
 use super::{Step, is_in_step, resident, surviving, waiting};

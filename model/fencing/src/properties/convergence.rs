@@ -1,7 +1,7 @@
 //! Defines the quiescent states, in which nothing is left to happen, and checks the liveness properties there, such as
 //! `group-converges`.
 
-use fencepost_fixtures::variants::Release;
+use fencepost_terms::variants::Release;
 
 use super::in_flight::{accepted, probe};
 use super::{NO_TIMEOUT, State, clients, member_of, now};

@@ -6,7 +6,7 @@
 //! step that sets one, and `commits-survive-fail-over` every load. That leaves a static member's temporary leave, which
 //! resets them: see [`revival`].
 
-use fencepost_fixtures::variants::ClientRule;
+use fencepost_terms::variants::ClientRule;
 
 use super::{State, member_of, now};
 use crate::Fencing;

@@ -1,6 +1,6 @@
 //! The bounds that make the model finite.
 
-use fencepost_fixtures::variants::Release;
+use fencepost_terms::variants::Release;
 
 use fencepost_engine::parts::partitions::Topics;
 

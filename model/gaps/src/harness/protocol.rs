@@ -17,7 +17,7 @@ use fencepost_engine::parts::one_actor::step_of;
 use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_fixtures::service::Service;
+use fencepost_terms::service::Service;
 
 impl Protocol for Gaps {
     type Msg = ();

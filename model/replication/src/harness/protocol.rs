@@ -18,7 +18,7 @@ use fencepost_engine::protocol::{Claim, Protocol, Walk};
 use fencepost_engine::scene::{Harm, Scene, last_step};
 use fencepost_engine::verbs::Verbs;
 use fencepost_engine::world::{ActionOf, World, WorldState};
-use fencepost_fixtures::service::Service;
+use fencepost_terms::service::Service;
 
 impl Protocol for Replication {
     type Msg = Msg;

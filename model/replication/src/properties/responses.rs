@@ -1,7 +1,7 @@
 //! The properties that compare a step's real responses with its input and its effect: `produce-response-correct`,
 //! `replica-response-correct` and `controller-response-correct` (`docs/protocols/replication-leader.md` 9.1).
 
-use fencepost_fixtures::variants::{AnsweredEpoch, RequestEpoch};
+use fencepost_terms::variants::{AnsweredEpoch, RequestEpoch};
 
 use super::bit_of;
 use crate::actors::Actors;

@@ -1,9 +1,9 @@
-//! The parameters of a run. `fencepost_fixtures::variants` defines the rules, and the value of each in every variant.
+//! The parameters of a run. `fencepost_terms::variants` defines the rules, and the value of each in every variant.
 
 pub mod bounds;
 pub mod mutant;
 
-use fencepost_fixtures::variants::{FutureMark, FutureReplica, ReplicationRules, RequestEpoch, TruncationRule};
+use fencepost_terms::variants::{FutureMark, FutureReplica, ReplicationRules, RequestEpoch, TruncationRule};
 
 use self::bounds::Bounds;
 use self::mutant::Mutant;

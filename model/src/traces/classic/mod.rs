@@ -6,10 +6,11 @@ use fencepost_classic::harness::configurations::KAFKA;
 use fencepost_classic::setting::{Mutant, Setting};
 use fencepost_classic::{Classic, input_of};
 use fencepost_engine::parts::bugs::Bugs;
-use fencepost_engine::protocol::{Exported, Goal, Walk};
+use fencepost_engine::protocol::{Goal, Walk};
 use fencepost_engine::world::World;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::{Document, variants};
+use fencepost_registry::traces::Exported;
 
 /// The reference's name for a mutant of the coordinator.
 fn name_in_traces(mutant: Mutant) -> Option<String> {

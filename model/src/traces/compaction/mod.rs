@@ -17,13 +17,14 @@ use fencepost_compaction::message::{Msg, Timer};
 use fencepost_compaction::mutant::Mutant;
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::path::States;
-use fencepost_engine::protocol::{Aim, Exported, Goal, Walk};
+use fencepost_engine::protocol::{Aim, Goal, Walk};
 use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::{Action, ActionOf, World, WorldState};
 use fencepost_fixtures::compaction::{Compaction as Vocabulary, Configure, State};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Protocol, Step, Trace};
 use fencepost_fixtures::variants::{CompactionRules, Rules, Variant, Worth};
 use fencepost_fixtures::{Document, KafkaError};
+use fencepost_registry::traces::Exported;
 
 use self::interpreter::{Interpreter, Reply};
 use self::plan::Planned;

@@ -9,13 +9,14 @@ use fencepost_bugs::{Bug, Cost};
 use fencepost_consumer::harness::configurations::{rules, under};
 use fencepost_consumer::message::Timer;
 use fencepost_consumer::{Consumer, Setting};
-use fencepost_engine::protocol::{Exported, Goal, Walk};
+use fencepost_engine::protocol::{Goal, Walk};
 use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::consumer::{CONSUMER, Consumer as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
 use fencepost_fixtures::variants::{ConsumerRules, EpochMemory, Lookup, Variant};
 use fencepost_fixtures::{Document, KafkaError};
+use fencepost_registry::traces::Exported;
 
 use self::steps::{Choice, Rendering};
 use crate::traces::exporter::{self, Design, Rendered, differ_in_a_message, until_rest};

@@ -7,11 +7,13 @@ use fencepost_controller::harness::configurations::{FIXED, KAFKA};
 use fencepost_controller::setting::{Mutant, Setting};
 use fencepost_controller::{Controller, QUORUM};
 use fencepost_engine::parts::bugs::Bugs;
-use fencepost_engine::protocol::{Exported, Goal, Protocol as _, Walk, no_traces};
+use fencepost_engine::protocol::{Goal, Protocol as _, Walk};
 use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
 use fencepost_fixtures::{Document, variants};
+use fencepost_registry::traces::Exported;
+use fencepost_registry::traces::no_traces;
 
 use crate::traces::exporter::configuration;
 

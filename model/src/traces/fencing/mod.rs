@@ -12,7 +12,7 @@ mod steps;
 
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::path::States;
-use fencepost_engine::protocol::{Aim, Catalogue, Exported, Goal, Walk};
+use fencepost_engine::protocol::{Aim, Catalogue, Goal, Walk};
 use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::{Action, Envelope, World, WorldState};
 use fencepost_fencing::harness::configurations::fixed_rules;
@@ -24,6 +24,7 @@ use fencepost_fixtures::names::Epoch;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Protocol, Trace};
 use fencepost_fixtures::variants::{Rules, Variant};
 use fencepost_fixtures::{Document, KafkaError};
+use fencepost_registry::traces::Exported;
 use stateright::Model;
 
 pub use self::replay::meets;

@@ -4,7 +4,7 @@ mod steps;
 
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::parts::one_actor::step_of;
-use fencepost_engine::protocol::{Catalogue, Exported, Goal, Walk};
+use fencepost_engine::protocol::{Catalogue, Goal, Walk};
 use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
@@ -15,6 +15,7 @@ use fencepost_gaps::harness::configurations::{FIXED, KAFKA};
 use fencepost_gaps::labels::Label;
 use fencepost_gaps::setting::Setting;
 use fencepost_gaps::violations::stuck_follower;
+use fencepost_registry::traces::Exported;
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";

@@ -8,13 +8,14 @@ pub mod convergence;
 pub mod steps;
 
 use fencepost_engine::parts::bugs::Bugs;
-use fencepost_engine::protocol::{Aim, Exported, Goal, Walk};
+use fencepost_engine::protocol::{Aim, Goal, Walk};
 use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::replication::{Replication as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
 use fencepost_fixtures::variants::{FutureSwap, MovedEpoch, Variant};
 use fencepost_fixtures::{Document, KafkaError};
+use fencepost_registry::traces::Exported;
 use fencepost_replication::harness::configurations::rules;
 use fencepost_replication::message::{Election, Timer};
 use fencepost_replication::mutant::Mutant;

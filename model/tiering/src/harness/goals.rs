@@ -67,7 +67,7 @@ fn correct_behaviour(mutant: Mutant) -> &'static str {
 const BUILT_IN: &str = "replication/tiering/model/";
 
 #[must_use]
-pub fn is_built_in(id: &fencepost_fixtures::TraceId) -> bool {
+pub fn is_built_in(id: &fencepost_terms::TraceId) -> bool {
     id.as_str().starts_with(BUILT_IN)
 }
 

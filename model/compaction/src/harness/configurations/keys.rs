@@ -1,6 +1,6 @@
 //! The compaction bounds that users can change, and their limits.
 
-use fencepost_fixtures::variants::CompactionRules;
+use fencepost_terms::variants::CompactionRules;
 
 use crate::bounds::{Bounds, Grain, Isolation};
 use crate::harness::events::Event;

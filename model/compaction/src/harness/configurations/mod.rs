@@ -4,8 +4,8 @@ mod keys;
 pub(super) mod mutants;
 pub mod scenarios;
 
-use fencepost_fixtures::trace::Protocol as ProtocolName;
-use fencepost_fixtures::variants::{CompactionRules, Rules, find};
+use fencepost_terms::Protocol as ProtocolName;
+use fencepost_terms::variants::{CompactionRules, Rules, find};
 
 use crate::bounds::{Bounds, Isolation};
 use crate::mutant::Mutant;

@@ -1,6 +1,6 @@
 //! The values from which the cleaner decides what expires, in the designs without delete horizons.
 
-use fencepost_fixtures::variants::HorizonRule;
+use fencepost_terms::variants::HorizonRule;
 
 use super::scene::{entries, removed};
 use crate::Compaction;

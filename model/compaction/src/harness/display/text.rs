@@ -197,7 +197,7 @@ pub fn message(msg: &Msg) -> String {
 }
 
 fn keys(count: u8) -> String {
-    fencepost_fixtures::program::counted(count, "key", "keys")
+    fencepost_terms::text::counted(count, "key", "keys")
 }
 
 fn timer(timer: Timer) -> String {

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
-use fencepost_fixtures::variants::ConsumerRules;
+use fencepost_terms::variants::ConsumerRules;
 use serde_json::{Value, json};
 
 use crate::bounds::{Bounds, Commits};

@@ -4,8 +4,8 @@ mod keys;
 pub(super) mod mutants;
 pub mod scenarios;
 
-use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Rules, find};
+use fencepost_terms::Protocol;
+use fencepost_terms::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Rules, find};
 
 use crate::bounds::{Bounds, Start};
 use crate::message::{Target, Timer};

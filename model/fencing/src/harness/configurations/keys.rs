@@ -1,6 +1,6 @@
 //! The fencing bounds that users can change, and their limits.
 
-use fencepost_fixtures::variants::{FencingRules, Release};
+use fencepost_terms::variants::{FencingRules, Release};
 
 use crate::bounds::Bounds;
 use crate::fail_over::MISSING;

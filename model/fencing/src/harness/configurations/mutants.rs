@@ -5,7 +5,7 @@ use crate::mutant::Mutant;
 use fencepost_engine::harness::scenario::{EXPOSES, Scenarios};
 use fencepost_engine::parts::partitions::Topics;
 use fencepost_engine::protocol::Tier::{Full, Smoke};
-use fencepost_fixtures::variants::Release;
+use fencepost_terms::variants::Release;
 
 /// Every mutant that a property detects, in the order of the report.
 #[allow(clippy::too_many_lines, reason = "it is a table")]

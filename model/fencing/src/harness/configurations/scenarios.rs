@@ -3,7 +3,7 @@
 //! Each larger scenario is searched exhaustively under the fixed variant. It also runs under a Kafka release if that
 //! dimension matters for the release's rules.
 
-use fencepost_fixtures::variants::Release;
+use fencepost_terms::variants::Release;
 
 use super::FIXED;
 use super::List;

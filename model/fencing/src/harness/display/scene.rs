@@ -1,6 +1,6 @@
 //! Draws a state as a table of members and partitions, with epochs, committed offsets and commits in flight.
 
-use fencepost_fixtures::variants::CommitCheck;
+use fencepost_terms::variants::CommitCheck;
 
 use super::harm::completed;
 use super::text::{self, client, phase};

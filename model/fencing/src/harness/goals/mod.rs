@@ -8,7 +8,7 @@
 
 mod mutants;
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 use crate::harness::configurations::FIXED;
 use crate::labels::Label;

@@ -7,7 +7,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 use crate::actors::Actors;
 use crate::assignor::Assignor;

@@ -1,6 +1,6 @@
 //! The replication bounds that users can change, and their limits.
 
-use fencepost_fixtures::variants::ReplicationRules;
+use fencepost_terms::variants::ReplicationRules;
 
 use crate::bounds::Bounds;
 use crate::harness::events::Event;

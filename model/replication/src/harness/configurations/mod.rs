@@ -8,8 +8,8 @@ pub(super) mod mutants;
 pub mod scenarios;
 mod simulated;
 
-use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::{ReplicationRules, Rules, find};
+use fencepost_terms::Protocol;
+use fencepost_terms::variants::{ReplicationRules, Rules, find};
 
 use crate::bounds::{Bounds, led_by};
 use crate::log::MAX_BROKERS;

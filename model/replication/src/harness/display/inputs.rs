@@ -1,6 +1,6 @@
 //! The values from which a broker decides where to truncate and what to report.
 
-use fencepost_fixtures::variants::TruncationRule;
+use fencepost_terms::variants::TruncationRule;
 
 use super::text::broker;
 use crate::Replication;

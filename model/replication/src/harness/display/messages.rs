@@ -1,6 +1,6 @@
 //! Names a message after its Kafka request, for the steps and the diagrams.
 
-use fencepost_fixtures::variants::{AnsweredEpoch, RequestEpoch};
+use fencepost_terms::variants::{AnsweredEpoch, RequestEpoch};
 
 use super::text::{broker, epoch, message};
 use crate::Replication;

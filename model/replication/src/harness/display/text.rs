@@ -15,7 +15,7 @@ use crate::message::{Damage, Election, Fetched, Msg, Refusal, Timer};
 use crate::replica_state::{Entry, Phase, Role};
 use crate::{Done, Replication};
 use fencepost_engine::world::{Action, ActionOf, WorldState};
-use fencepost_fixtures::KafkaError;
+use fencepost_terms::KafkaError;
 
 /// Returns a broker's name, from A to D.
 #[must_use]
