@@ -20,7 +20,7 @@ step() {
 export_traces() { fencepost-model export --check >/dev/null || fencepost-model export; }
 
 step fencepost-model check --bless --matrix model/matrix --format summary
-step "$bin/examples/record" presence claims paths
+step "$bin/examples/record" presence claims identifiers paths
 step export_traces
 step "$bin/examples/write_schema"
 step cargo test --quiet --release --workspace --test fixtures -- --include-ignored

@@ -151,10 +151,10 @@ gates:
     budget: 20
     run: fencepost-model export --check
   claims:
-    guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
+    guards: The models confirm the recorded releases of each finding, the claims about Kafka's settings, and the errors that the search finds.
     needs: [programs]
     budget: 35
-    run: $bin/examples/record --check presence claims
+    run: $bin/examples/record --check presence claims identifiers
   failing-traces:
     guards: The stored list of each bug's failing traces is current.
     needs: [tests]

@@ -55,6 +55,7 @@ mod story;
 mod terminal;
 #[doc(hidden)]
 pub mod testing;
+mod text_search;
 #[doc(hidden)]
 pub mod traces;
 

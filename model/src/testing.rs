@@ -83,9 +83,9 @@ pub mod assessment {
 pub mod bugs {
     pub use crate::bugs::claims::{checked_on, claims_of, key, unused_feature};
     pub use crate::bugs::presence::{Presence, model_shows};
-    pub use crate::bugs::search::{Match, search};
     pub use crate::bugs::{in_words, is_modelled, lines};
     pub use crate::demos::{DemoResult, runs};
+    pub use crate::text_search::{Match, search};
 }
 
 pub mod cause {

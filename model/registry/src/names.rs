@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use fencepost_bugs::names::is_id;
 use fencepost_fixtures::program::pattern;
 use strsim::normalized_damerau_levenshtein;
 
@@ -68,7 +69,9 @@ impl UnknownName {
 
     /// This is not generic, so that the sorting is compiled once.
     fn among(what: &'static str, name: &str, known: &mut dyn Iterator<Item = String>) -> Self {
+        // Two tickets with similar numbers have nothing to do with each other.
         let mut scored: Vec<(f64, String)> = known
+            .filter(|candidate| !(is_id(name) && is_id(candidate)))
             .map(|candidate| {
                 let like = normalized_damerau_levenshtein(name, &candidate);
                 // A candidate that contains the name ranks first, however long it is.

@@ -6,10 +6,10 @@ use fencepost_engine::program;
 use indexmap::IndexMap;
 
 use super::Assessment;
-use crate::bugs::{Match, search};
 use crate::render::bug::description;
 use crate::render::text::paragraph;
 use crate::settings::ASSUMPTION;
+use crate::text_search::{Match, search};
 use fencepost_bugs::Bug;
 
 /// The bugs that `text` names, and unless it is one bug's own name, those that have its words.

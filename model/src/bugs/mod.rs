@@ -4,11 +4,9 @@
 //! |---|---|
 //! | `presence` | whether a release has a finding |
 //! | `claims` | the releases on which a claim about a setting was checked |
-//! | `search` | the bugs that a word or a log line refers to |
 
 pub(crate) mod claims;
 pub(crate) mod presence;
-pub(crate) mod search;
 
 use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
@@ -16,7 +14,6 @@ use fencepost_registry::names::Name;
 use fencepost_registry::variant_of_release;
 
 pub(crate) use self::presence::{Evidence, Presence, Setup};
-pub(crate) use self::search::{Match, search};
 pub(crate) use crate::demos::{DemoResult, runs, runs_of_fixed};
 
 /// The first release of each line that the models know, in order.

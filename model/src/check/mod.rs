@@ -22,6 +22,7 @@
 //! | `story` | the check of a question file with `steps` |
 //! | `effects` | the user's faults and rules that a pass must have tested |
 //! | `idle_bounds` | the bounds that have no effect |
+//! | `path` | judges one path, for `show`, the pages and the explorer |
 //! | `scope` | what a run did and did not establish |
 //! | `elsewhere` | the findings that break a property outside a run's bounds |
 //! | [`progress`] | displays progress during the searches |
@@ -41,6 +42,7 @@ mod look;
 mod memory;
 pub(crate) mod outcome;
 pub(crate) mod own;
+pub(crate) mod path;
 pub(crate) mod plan;
 pub(crate) mod progress;
 mod reduced;

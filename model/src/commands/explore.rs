@@ -12,6 +12,7 @@ use fencepost_registry::{ModelInstance, Registry, RenderError};
 
 use super::questions::{Questions, options};
 use crate::cause::Diagnoser;
+use crate::check::path::judge;
 use crate::check::plan::Plan;
 use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
@@ -19,7 +20,7 @@ use crate::explorer::own::OwnPages;
 use crate::explorer::proxy::View;
 use crate::explorer::report::is_report;
 use crate::explorer::{address, backend, search, server};
-use crate::render::steps::{counted, first_violations};
+use crate::render::steps::counted;
 use crate::render::trace;
 use crate::request::deadline::read_in_time;
 use crate::request::limits::{LimitArgs, Watchdog};
@@ -91,7 +92,7 @@ impl Arguments {
             let limits = self.limits.without_signals();
             let watched = limits.clone();
             let _watchdog = Watchdog::start(&limits, move |_| search::report_stuck(&watched));
-            search::run(plan_of(configuration, registry)?, &options(limits), registry)?;
+            search::run(plan_of(configuration, &self.overrides, registry)?, &options(limits), registry)?;
             return Ok(0);
         }
         let typed = self
@@ -128,11 +129,9 @@ impl Arguments {
             }
             notes.iter().chain(problem).for_each(|note| warn(note));
             view = Some(View {
-                instance: instance.clone(),
-                path: path.clone(),
                 property: property.map(str::to_owned),
                 title: title.clone().or_else(|| self.overrides.title()),
-                page: None,
+                ..View::new(instance.clone(), path.clone())
             });
         } else if !has_several
             && (self.config.is_some() || self.trace.is_some() || self.violates.is_some() || !self.overrides.is_empty())
@@ -161,9 +160,12 @@ impl Arguments {
             }
             None => view.iter().try_for_each(|view| print_violations(view.instance.as_ref(), &view.path))?,
         }
+        for subject in &own.subjects {
+            subject.failure_line().map(print).transpose()?;
+        }
         let page = view.as_ref().and_then(|view| {
-            let violation = own.counterexamples.iter().find(|page| Some(page.property_id) == view.property.as_deref());
-            named.as_ref().or(violation).map(|page| page.slug.as_str()).or(own.slugs().next())
+            let violation = view.property.as_deref().and_then(|property| own.page_of(property));
+            named.as_ref().map(|page| page.slug.as_str()).or(violation).or(own.slugs().next())
         });
         let url = announce(address, view.as_ref(), page, is_named)?;
         if let Some(view) = &mut view {
@@ -189,11 +191,12 @@ impl Arguments {
         registry: &Registry,
     ) -> Result<OwnPages, CliError> {
         let mut own = OwnPages::default();
+        // A file that no flag continues has a result. A pipe cannot be read a second time.
+        let has_file = files_of(&self.overrides.files)?.iter().any(|file| file.is_file());
+        if has_file && self.steps.is_empty() && self.trace.is_none() {
+            return self.results(true, None, registry);
+        }
         match scenario {
-            // A story that no flag continues has a result.
-            Some(chosen) if chosen.story.is_some() && self.steps.is_empty() => {
-                return self.results(true, None, registry);
-            }
             Some(chosen) => match chosen.page(registry) {
                 Some(page) => own.counterexamples.push(page.titled(view.title.as_deref())),
                 None if chosen.headings.is_empty() => {}
@@ -241,7 +244,14 @@ impl Arguments {
             None => Selection::named(name, self.violates.as_deref(), overrides, &Search::start(limits), registry)?,
         };
         let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
-        Ok(path.map(|path| View { instance, path, property, title: overrides.title(), page: None }))
+        let Some(path) = path else { return Ok(None) };
+        let mut view = View { property, title: overrides.title(), ..View::new(instance, path) };
+        // The search gets the flags as they were typed, so that its result names the rules as `check` does.
+        let is_changed = overrides.change_keys() && overrides.files.is_empty() && self.trace.is_none();
+        if is_changed && overrides.name(name, registry).is_ok_and(|own| own == view.instance.name()) {
+            view.search = [vec![format!("--search={name}")], overrides.flags()].concat();
+        }
+        Ok(Some(view))
     }
 
     /// True if the arguments are several question files, and no flag needs a single one.
@@ -264,13 +274,13 @@ impl Arguments {
 }
 
 /// The check that "Run to completion" runs: that of the configuration's row in the matrix, or else of a question.
-fn plan_of(configuration: &str, registry: &Registry) -> Result<Plan, CliError> {
+fn plan_of(configuration: &str, overrides: &Overrides, registry: &Registry) -> Result<Plan, CliError> {
     let mut plan = Plan::default();
     let mut shipped = registry.protocols.iter().filter(|entry| entry.shipped.is_some());
-    if shipped.any(|entry| entry.instance(configuration).is_some()) {
+    if overrides.is_empty() && shipped.any(|entry| entry.instance(configuration).is_some()) {
         plan.add_rows(&[configuration.to_owned()], true, registry)?;
     } else {
-        for question in Overrides::default().checks(&[configuration], None, registry)? {
+        for question in overrides.checks(&[configuration], None, registry)? {
             plan.add_question(question, None);
         }
     }
@@ -287,15 +297,12 @@ fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
 }
 
 fn print_violations(instance: &dyn ModelInstance, path: &Indices) -> Result<(), CliError> {
-    let at_end = instance.violated(path).map_err(RenderError::Path)?;
-    let earlier = instance.timeline(path).as_ref().map_or_default(first_violations);
+    instance.violated(path).map_err(RenderError::Path)?;
+    let violated = judge(instance, path, None).map_or_default(|judgement| judgement.violated);
     for claim in instance.properties() {
-        let Some(steps) = earlier.get(claim.id).copied().or_else(|| at_end.contains(&claim).then(|| path.steps()))
-        else {
-            continue;
-        };
-        let title = instance.property_title(claim.id);
-        print(format!("{title} \"{}\" is violated after {}.\n", claim.statement, counted(steps)))?;
+        if let Some(one) = violated.iter().find(|one| one.id == claim.id) {
+            print(format!("{} \"{}\" is violated after {}.\n", one.title, claim.statement, counted(one.step)))?;
+        }
     }
     Ok(())
 }
@@ -305,8 +312,9 @@ fn print_violations(instance: &dyn ModelInstance, path: &Indices) -> Result<(), 
 /// The name of a bug or a design gets only that URL. A configuration or a file first gets that of the same run in
 /// Stateright's explorer, which scripts read.
 fn announce(address: SocketAddr, view: Option<&View>, page: Option<&str>, is_named: bool) -> Result<String, CliError> {
-    let explorer = address::page(address, view.map_or(&Indices::default(), |view| &view.path));
-    let page = page.map(|slug| format!("{}{slug}.html", explorer.split('#').next().unwrap_or_default()));
+    let root = format!("http://{address}/");
+    let page = page.map(|slug| format!("{root}{slug}.html"));
+    let explorer = view.map_or(root, |view| address::page(address, view.instance.name(), &view.path));
     let links = match &page {
         Some(page) if is_named => page.clone(),
         Some(page) => format!("{explorer}\nStep by step, on one page: {page}"),

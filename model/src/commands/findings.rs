@@ -9,6 +9,7 @@ use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
 use fencepost_bugs::PendingChange;
 use fencepost_bugs::Status;
+use fencepost_bugs::names::is_id;
 use fencepost_engine::keys::About;
 use fencepost_fixtures::program::{Encoding, decode, printable, read_bytes};
 use fencepost_registry::config::{Question, key_and_value};
@@ -17,7 +18,6 @@ use fencepost_registry::{GENERAL, Registry, UnknownName};
 use fencepost_run::{Outputs, UNFINISHED, write_interim_report, write_report};
 
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
-use crate::bugs::Match;
 use crate::embedded::Model;
 use crate::error::CliError;
 use crate::render::unmodelled::mentions;
@@ -26,6 +26,7 @@ use crate::request::limits::CUT_SHORT;
 use crate::route::kafka_bugs_named;
 use crate::settings::{Setting, Version};
 use crate::terminal::{print, warn};
+use crate::text_search::{self, GUIDE, Match, NO_MATCH};
 
 /// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
 const MAX_FILE_MIB: u64 = 256;
@@ -42,7 +43,7 @@ Examples:
   fencepost-model findings 'existed in isrMembers, but not in the topics map'
   fencepost-model findings lost-ack --format report")]
 pub(super) struct Arguments {
-    /// A bug's name, words from its description, or a log line, exception or metric; `-` reads them from standard input
+    /// A bug's name, a ticket's address or title, a release, a setting, or a log line, exception or metric; `-` reads them from standard input
     #[arg(value_name = "WORD")]
     words: Vec<String>,
     /// A Kafka release, such as 3.9.1; give two to see what an upgrade changes [default: that of the files, or latest]
@@ -79,6 +80,13 @@ enum Format {
     Report,
 }
 
+/// What the words ask for.
+struct Query {
+    /// `None` stands for all bugs.
+    text: Option<String>,
+    release: Option<KafkaRelease>,
+}
+
 impl Arguments {
     pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
         if Bug::findings().all(|finding| registry.finding(finding.name).is_none()) {
@@ -95,19 +103,20 @@ impl Arguments {
         }
         let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
         let read = || {
-            let named = self.releases()?;
+            let query = self.query()?;
+            let named = self.releases(query.release)?;
             let mut given = self.given(registry)?;
             let releases = given.choose_releases(named).map_err(CliError::Invalid)?;
             given.settings.warnings.extend(releases.iter().filter_map(|release| unseen_patch(*release)));
-            Ok::<_, CliError>((releases, given, self.matches(registry)?))
+            Ok::<_, CliError>((releases, given, self.matches(&query, registry)?, query))
         };
-        let (releases, given, (matches, mentioned)) = read().inspect_err(|error| {
+        let (releases, given, (matches, mentioned), query) = read().inspect_err(|error| {
             // The error itself is reported, so a second one adds nothing.
             let _ = save(json::failure(&error.to_string(), error.exit_code()));
         })?;
         given.settings.warnings.iter().for_each(|warning| warn(warning));
         let is_wanted =
-            |bug: &'static Bug| self.words.is_empty() || matches.iter().any(|found| found.bug.name == bug.name);
+            |bug: &'static Bug| query.text.is_none() || matches.iter().any(|found| found.bug.name == bug.name);
         let assess = |release: &KafkaRelease| Assessment::new([*release, releases[0]], &given, &is_wanted);
         let assessments: Vec<_> = releases.iter().map(assess).collect();
         let saved = if self.json.is_some() { save(json::report(&assessments, &given)) } else { Ok(()) };
@@ -116,11 +125,12 @@ impl Arguments {
             (Format::Report, [Match { bug, .. }]) if bug.status == Status::Finding => jira::report(bug),
             (Format::Report, [Match { bug, .. }]) => jira::backport(bug),
             (Format::Report, _) => unreachable!("`matches` has checked that"),
-            (_, []) if !self.words.is_empty() => mentioned,
+            (_, []) if query.text.is_some() => mentioned,
             (Format::Actions, []) => actions::report(&assessments, &given),
             (format, []) => text::report(&assessments, &given, format == Format::Summary),
             (_, _) => {
-                let asked = if self.release.is_empty() && given.is_empty { &[] } else { &assessments[..] };
+                let has_release = !self.release.is_empty() || query.release.is_some();
+                let asked = if has_release || !given.is_empty { &assessments[..] } else { &[] };
                 let bugs = lookup::report(&matches, asked, self.format == Some(Format::Full));
                 [actions::basis(asked, &given), bugs, mentioned].concat()
             }
@@ -131,31 +141,39 @@ impl Arguments {
         Ok(0)
     }
 
-    /// The bugs that the words select, and what else mentions them if they are an id that no bug has.
-    fn matches(&self, registry: &Registry) -> Result<(Vec<Match>, String), CliError> {
+    fn query(&self) -> Result<Query, CliError> {
         let mut text = self.words.join(" ");
         if text == "-" {
             let input = read(Path::new("-")).and_then(|bytes| decode(&bytes, Encoding::Unicode));
             text = input.map_err(|source| CliError::File { path: "-".into(), source })?;
         }
-        let matches = lookup::matches(&text);
-        let mentioned = if kafka_bugs_named(&text).is_empty() { mentions(&text, registry) } else { None };
-        if matches.is_empty() && mentioned.is_none() && !self.words.is_empty() {
-            let is_name = !text.is_empty() && !text.contains(char::is_whitespace);
-            let message = match KafkaRelease::named(&text) {
-                Some(release) => format!("`{text}` is a release; use --release {release}"),
-                None if Path::new(&text).is_file() => {
-                    format!(
-                        "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
-                    )
-                }
-                None if let Some(change) = PendingChange::named(&text) => advice::pending(&text, change),
-                None if is_name => {
-                    UnknownName::new("finding", &text, Bug::all().map(|bug| bug.name.to_owned())).to_string()
-                }
-                None => "no known bug has these words or this symptom; try fewer words".to_owned(),
-            };
-            return Err(CliError::Invalid(message));
+        if let Some(release) = KafkaRelease::named(&text) {
+            return Ok(Query { text: None, release: Some(release) });
+        }
+        let release = text_search::release_in(&text);
+        let is_only_a_release = release.is_some() && text_search::BUGS.is_blank(&text);
+        if self.words.is_empty() || is_only_a_release {
+            return Ok(Query { text: None, release });
+        }
+        Ok(Query { text: Some(text_search::ticket_at(&text).unwrap_or(text)), release })
+    }
+
+    /// The bugs that the words select, and what else mentions them if they are an id that no bug has.
+    fn matches(&self, query: &Query, registry: &Registry) -> Result<(Vec<Match>, String), CliError> {
+        let (mut matches, mut mentioned) = (Vec::new(), None);
+        if let Some(text) = &query.text {
+            if Bug::named(text).is_none() && Path::new(text).is_file() {
+                return Err(CliError::Invalid(format!(
+                    "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
+                )));
+            }
+            matches = lookup::matches(text);
+            if kafka_bugs_named(text).is_empty() {
+                mentioned = mentions(text, registry);
+            }
+            if matches.is_empty() && mentioned.is_none() {
+                return Err(CliError::Invalid(no_match(text)));
+            }
         }
         let has_report = match matches[..] {
             [Match { bug, .. }] => bug.status == Status::Finding || !bug.backport_request.is_empty(),
@@ -167,7 +185,8 @@ impl Arguments {
         Ok((matches, mentioned.unwrap_or_default()))
     }
 
-    fn releases(&self) -> Result<Vec<Version>, CliError> {
+    /// `in_words` is a release that the words name. It counts unless the flag names one.
+    fn releases(&self, in_words: Option<KafkaRelease>) -> Result<Vec<Version>, CliError> {
         let latest = KafkaRelease::latest();
         let named = |name: &String| {
             if let Some(release) = KafkaRelease::of_vendor(name) {
@@ -188,7 +207,8 @@ impl Arguments {
             Version::named(name).ok_or(CliError::Invalid(unknown))
         };
         match self.release.len() {
-            0..=2 => self.release.iter().map(named).collect(),
+            0 => in_words.iter().map(|release| named(&release.to_string())).collect(),
+            1 | 2 => self.release.iter().map(named).collect(),
             _ => Err(CliError::Usage("--release takes one release, or two to compare")),
         }
     }
@@ -217,6 +237,21 @@ impl Arguments {
         }
         Ok(given)
     }
+}
+
+fn no_match(text: &str) -> String {
+    if let Some(change) = PendingChange::named(text) {
+        return advice::pending(text, change);
+    }
+    let is_name = !text.is_empty() && !text.contains(char::is_whitespace);
+    let reason = if is_id(text) {
+        format!("no known bug is {text}")
+    } else if is_name {
+        UnknownName::new("finding", text, Bug::all().map(|bug| bug.name.to_owned())).to_string()
+    } else {
+        "no known bug has these words or this symptom".to_owned()
+    };
+    format!("{reason}\n{NO_MATCH}: {GUIDE}")
 }
 
 /// The warning for a patch release that came after the catalogue.

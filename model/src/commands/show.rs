@@ -11,8 +11,9 @@ use fencepost_engine::path::Indices;
 use fencepost_engine::program;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 
-use crate::cause::{Diagnoser, Length, Mistake, ViolatingPath};
+use crate::cause::{Diagnoser, Length};
 use crate::check::length;
+use crate::check::path::{Focus, Judgement, judge};
 use crate::check::scope::Unviolated;
 use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
@@ -32,7 +33,7 @@ use crate::request::own_steps::OwnSteps;
 use crate::request::scenario::{Request, Scenario};
 use crate::request::selection::{self, Search, Selection};
 use crate::request::{advice, cell};
-use crate::route::{Column, NamedBug, Proposal, Violation, mistake_in, why_untraced};
+use crate::route::{Column, NamedBug, Proposal, Violation, why_untraced};
 use crate::story::{Story, stories_of};
 use crate::terminal::{print, warn};
 use fencepost_bugs::Bug;
@@ -268,9 +269,8 @@ impl Arguments {
         let (instance, property) = (shared.as_ref(), claim.map(|claim| claim.id));
         Ok(match self.format {
             Format::Text => {
-                let mistake =
-                    property.and_then(|property| mistake(&Diagnoser::quick(registry), instance, path, property));
-                steps::text(instance, path, claim, self.detail(), mistake.as_ref(), &[]).map_err(RenderError::Path)?
+                let judgement = judged(&Diagnoser::quick(registry), instance, path, property)?;
+                steps::text(instance, path, claim, self.detail(), &judgement, &[]).map_err(RenderError::Path)?
             }
             Format::Mermaid => instance.mermaid(path).map_err(RenderError::Path)?,
             Format::Svg => {
@@ -314,15 +314,15 @@ impl Arguments {
         print(match self.format {
             Format::Text => {
                 let diagnoser = Story::diagnoser(chosen.story.as_ref(), registry);
-                let mistake = property.and_then(|property| mistake(&diagnoser, instance, path, property));
+                let judgement = judged(&diagnoser, instance, path, property)?;
                 let mut text = title.as_ref().map_or_default(|title| format!("{title}\n"));
                 // In a story, and in the steps that the user has typed, the length is that of the told run.
                 let is_told = !self.steps.has_path() && (chosen.story.is_some() || !self.steps.is_empty());
                 let is_shortest = |id| is_told || length::shortest(instance, id, registry) == Some(path.steps());
                 let claim = property.map(|id| Claim { id, is_shortest: is_shortest(id) });
-                text += &steps::text(instance, path, claim, self.detail(), mistake.as_ref(), headings)
+                text += &steps::text(instance, path, claim, self.detail(), &judgement, headings)
                     .map_err(RenderError::Path)?;
-                text.extend(scenario::unviolated(instance, path).iter().chain(notes).map(|note| paragraph(note)));
+                text.extend(notes.iter().map(|note| paragraph(note)));
                 if self.steps.is_empty() || problem.is_some() {
                     text
                 } else {
@@ -364,16 +364,19 @@ fn page(chosen: &Scenario, registry: &Registry) -> Result<String, CliError> {
     pages.plain(&chosen.plain_run()).ok_or(NO_PICTURES)
 }
 
-/// Where the design errs on a path that violates `property`, as the path's page says it.
-fn mistake(diagnoser: &Diagnoser<'_>, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Mistake> {
-    let timeline =
-        instance.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some())?;
-    let cause = diagnoser.diagnose_path(instance, path, property);
-    Some(mistake_in(
-        diagnoser.registry,
-        ViolatingPath { instance, path, property, timeline: &timeline },
-        cause.as_ref(),
-    ))
+/// Judges a path, and explains its violation of `property` if the model has the pictures for that.
+fn judged(
+    diagnoser: &Diagnoser<'_>,
+    instance: &dyn ModelInstance,
+    path: &Indices,
+    property: Option<&str>,
+) -> Result<Judgement, RenderError> {
+    instance.violated(path)?;
+    let has_pictures = instance.timeline(&Indices(vec![0])).is_some_and(|start| start.has_pictures());
+    let property = property.filter(|_| has_pictures);
+    let cause = property.and_then(|property| diagnoser.diagnose_path(instance, path, property));
+    let focus = property.map(|property| Focus { property, cause: cause.as_ref(), registry: diagnoser.registry });
+    Ok(judge(instance, path, focus).expect("the path fits"))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.

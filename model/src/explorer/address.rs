@@ -46,10 +46,11 @@ pub fn listen(text: &str) -> Result<(TcpListener, SocketAddr), ServeError> {
     })
 }
 
-/// Returns the URL that opens the explorer at the last state of `path`.
+/// The URL that opens a configuration's explorer at the last state of `path`. It names the configuration, so it shows the same
+/// steps whichever question the server has later.
 #[must_use]
-pub fn page(address: SocketAddr, path: &Indices) -> String {
-    if path.0.is_empty() { format!("http://{address}/") } else { format!("http://{address}/#/steps/{path}") }
+pub fn page(address: SocketAddr, configuration: &str, path: &Indices) -> String {
+    format!("http://{address}/{}#/steps/{path}", of_configuration(configuration))
 }
 
 /// The route of a configuration's explorer, relative to the server's root.

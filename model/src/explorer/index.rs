@@ -9,13 +9,15 @@ use fencepost_bugs::{Bug, Status};
 use fencepost_registry::Registry;
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
-use indexmap::{IndexMap, IndexSet};
+use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::catalogue::{Counterexample, Group};
 use super::manual;
+use super::own::OwnPages;
 use crate::assessment::{Assessment, Given};
 use crate::route::{self, Design, NamedBug, Proposal, bugs_named, designs};
+use crate::text_search::{BUGS, Document, SearchIndex, all_releases, key};
 
 /// The ranks of a row's names. A name that several rows share means the one with the lowest rank, as it does in the
 /// commands. A finding's aliases come after an own name, by the finding's rank.
@@ -35,8 +37,11 @@ pub(super) struct IndexRow<'a> {
     same_cause_as: Option<&'a str>,
     /// True if the count of bugs includes it.
     counts: bool,
-    /// Further text for the search.
-    words: String,
+    /// The name of its document in the search.
+    found_as: String,
+    /// The bug of the catalogue that it lists.
+    #[serde(skip)]
+    bug: Option<&'static Bug>,
     /// The [`key`] of each name and title, with its rank.
     names: Vec<(String, usize)>,
     /// Where the title leads.
@@ -105,24 +110,6 @@ fn releases_by_bug(all: &[KafkaRelease]) -> HashMap<&'static str, Vec<String>> {
     by_bug
 }
 
-/// The errors, requests and settings that a bug's run names, since users search for what they see.
-fn identifiers(entry: &Counterexample, registry: &Registry) -> String {
-    let timeline = entry.shown(registry).ok().and_then(|run| run.instance.timeline(&run.path));
-    let texts = timeline.iter().flat_map(|timeline| &timeline.frames).flat_map(|frame| {
-        let events = frame.scene.events.iter().map(|event| &event.text);
-        [&frame.action].into_iter().chain(&frame.scene.action).chain(events)
-    });
-    let words = texts.flat_map(|text| text.split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter)));
-    let is_identifier = |word: &&str| word.chars().skip(1).any(|letter| letter.is_uppercase() || "._".contains(letter));
-    let unique: IndexSet<_> = words.map(|word| word.trim_end_matches('.')).filter(is_identifier).collect();
-    Vec::from_iter(unique).join(" ")
-}
-
-/// The settings that a bug depends on, or that people expect it to.
-fn settings(bug: &Bug) -> impl Iterator<Item = &'static str> {
-    bug.ruled_out_by.iter().chain(&bug.rarer_with).chain(&bug.despite).copied().chain(bug.return_conditions())
-}
-
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
 fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<String> {
     if let Some(bug) = entry.kafka_bug {
@@ -139,19 +126,59 @@ fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<Strin
     all.iter().filter(|release| is_in(**release)).map(ToString::to_string).collect()
 }
 
-/// The form in which names and titles are compared: without letter case, spaces and punctuation. The page's script has
-/// the same rule.
-pub(super) fn key(name: &str) -> String {
-    name.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect()
+/// The link that each name or title leads to, by its [`key`]. A counterexample's own name leads to its page.
+pub(super) fn links(rows: &[IndexRow<'_>]) -> HashMap<String, String> {
+    let mut names: Vec<_> = rows.iter().flat_map(|row| row.names.iter().map(move |name| (name, row))).collect();
+    names.sort_by_key(|((_, rank), _)| *rank);
+    let mut links = HashMap::new();
+    for ((name, _), row) in names {
+        let is_named = |one: &&&Counterexample| [&one.name, &one.slug, &one.title].iter().any(|own| key(own) == *name);
+        let page = row.counterexamples.iter().find(is_named).map(|one| format!("{}.html", one.slug));
+        links.entry(name.clone()).or_insert(page.unwrap_or_else(|| row.link.clone()));
+    }
+    links
 }
 
-/// The link of the row with this name or title, or that of its counterexample with this name.
-pub(super) fn link_named(name: &str, bugs: &[IndexRow<'_>]) -> Option<String> {
-    let wanted = key(name);
-    let names = bugs.iter().flat_map(|bug| bug.names.iter().map(move |(own, rank)| (own, rank, bug)));
-    let (.., bug) = names.filter(|(own, ..)| **own == wanted).min_by_key(|(_, rank, _)| **rank)?;
-    let is_named = |one: &&&Counterexample| [&one.name, &one.slug, &one.title].iter().any(|own| key(own) == wanted);
-    Some(bug.counterexamples.iter().find(is_named).map_or_else(|| bug.link.clone(), |one| format!("{}.html", one.slug)))
+/// Gives each row the releases that the filter lists it under.
+pub(super) fn add_releases(rows: &mut [IndexRow<'_>]) {
+    let all = all_releases();
+    let assessed = releases_by_bug(&all);
+    for row in rows {
+        let listed = row.bug.and_then(|bug| assessed.get(bug.name)).cloned();
+        let of_design = || row.counterexamples.first().map_or_default(|first| releases_of_design(first, &all));
+        row.releases = listed.unwrap_or_else(of_design);
+    }
+}
+
+/// What `web/search.js` needs, as JSON that a script element can hold. The bugs have the index of `findings`, and everything
+/// else has a second one.
+pub(super) fn search_data(rows: &[IndexRow<'_>], own: &OwnPages) -> String {
+    let mut others = IndexMap::new();
+    for (number, subject) in own.subjects.iter().enumerate() {
+        let entries = subject.entries.iter().map(|entry| entry.title.clone());
+        let texts = entries.chain(subject.file.clone()).chain([subject.design.clone()]).collect();
+        others.insert(
+            format!("subject:{number}"),
+            Document { titles: vec![subject.title.clone()], texts, ..Document::default() },
+        );
+    }
+    for run in own.plain.iter().filter(|run| run.standing.is_none()) {
+        others.insert(format!("run:{}", run.slug), Document { titles: vec![run.title.clone()], ..Document::default() });
+    }
+    for row in rows.iter().filter(|row| row.bug.is_none()) {
+        let mut document = Document::default();
+        for one in &row.counterexamples {
+            document.titles.push(one.title.clone());
+            document.texts.extend([&one.name, &one.configuration, one.property].map(str::to_owned));
+            document.texts.extend(one.cites.iter().cloned());
+        }
+        others.insert(row.found_as.clone(), document);
+    }
+    let (names, documents): (Vec<_>, Vec<_>) = others.into_iter().unzip();
+    let bugs: Vec<_> = Bug::all().map(|bug| bug.name).collect();
+    let releases: Vec<_> = all_releases().iter().map(ToString::to_string).collect();
+    let indexes = ((&*BUGS, bugs), (SearchIndex::new(&documents), names));
+    serde_json::json!({ "releases": releases, "indexes": indexes }).to_string().replace('<', "\\u003c")
 }
 
 /// `findings` are those that get a row. A `complete` index also lists the bugs of Kafka's history that no model shows.
@@ -161,49 +188,31 @@ pub(super) fn bugs<'a>(
     complete: bool,
     registry: &Registry,
 ) -> Vec<IndexRow<'a>> {
-    // Only a complete index has the filter.
-    let releases = if complete { releases() } else { Vec::new() };
-    let assessed = releases_by_bug(&releases);
     let mut by_bug = IndexMap::<&str, Vec<_>>::new();
     for entry in entries.iter().filter(|entry| entry.standing.is_none()) {
         by_bug.entry(&entry.bug).or_default().push(entry);
     }
     let mut all = Vec::new();
     for finding in findings {
-        let words = [finding.cause, finding.conditions, finding.actual]
-            .into_iter()
-            .chain(finding.other_names())
-            .chain(settings(finding));
         all.push(IndexRow {
             impact: Some(finding.impact),
             symptoms: &finding.symptoms,
             same_cause_as: finding.same_cause_as.map(|_| finding.lead().title),
             counts: finding.counts_as_bug(),
-            words: words.chain(finding.related.iter().copied()).collect::<Vec<_>>().join(" "),
+            bug: Some(finding),
             link: manual::link(finding),
             page: Some(manual::link(finding)),
-            releases: assessed.get(finding.name).cloned().unwrap_or_default(),
             counterexamples: by_bug.shift_remove(finding.name).unwrap_or_default(),
             ..IndexRow::new(Group::Finding, finding.name, finding.title, finding.protocol)
         });
     }
     all.extend(by_bug.into_values().map(|counterexamples| {
         let first = counterexamples[0];
-        let bug = first.named.as_ref().map(|named| named.known);
-        let words = match bug {
-            Some(bug) if complete => {
-                let texts = [bug.impact, bug.mistake.unwrap_or_default()].into_iter().chain(settings(bug));
-                format!("{} {}", texts.collect::<Vec<_>>().join(" "), identifiers(first, registry))
-            }
-            _ => String::new(),
-        };
-        let listed_in = bug.and_then(|bug| assessed.get(bug.name)).cloned();
         IndexRow {
             impact: first.finding.map(|finding| finding.impact),
             symptoms: first.finding.map_or(&[], |finding| &finding.symptoms),
-            words,
+            bug: first.named.as_ref().map(|named| named.known),
             page: first.finding.map(manual::link),
-            releases: listed_in.unwrap_or_else(|| releases_of_design(first, &releases)),
             counterexamples,
             ..IndexRow::new(first.group, &first.name, &first.title, &first.protocol)
         }
@@ -211,12 +220,12 @@ pub(super) fn bugs<'a>(
     let has_no_model = |bug: &&'static _| complete && !findings.is_empty() && NamedBug::of(bug).is_none();
     all.extend(Bug::past().filter(has_no_model).map(|bug| IndexRow {
         impact: Some(bug.impact.trim_end_matches('.')),
-        words: bug.names.iter().copied().chain(settings(bug)).collect::<Vec<_>>().join(" "),
+        bug: Some(bug),
         link: format!("index.html#search={}", normalized(bug.name)),
-        releases: assessed.get(bug.name).cloned().unwrap_or_default(),
         ..IndexRow::new(Group::History, bug.name, bug.title, bug.protocol)
     }));
     for bug in &mut all {
+        bug.found_as = bug.bug.map_or_else(|| format!("row:{}", bug.name), |known| known.name.to_owned());
         if let Some(first) = bug.counterexamples.first() {
             bug.link = format!("{}.html", first.slug);
         }
@@ -250,7 +259,6 @@ fn add_names(bugs: &mut [IndexRow<'_>], registry: &Registry) {
         Proposal::names().filter_map(|(name, ours)| Some((name, Proposal::named(ours)?.1))).collect();
     for bug in bugs {
         let mut own = names.get(bug.name).cloned().unwrap_or_default();
-        bug.words.extend(own.iter().flat_map(|(name, _)| [" ", name]));
         own.push((bug.title, TITLE));
         for one in &bug.counterexamples {
             own.extend([&one.name, &one.slug, &one.title].map(|name| (name.as_str(), TITLE)));
@@ -265,7 +273,7 @@ fn add_names(bugs: &mut [IndexRow<'_>], registry: &Registry) {
 
 impl<'a> IndexRow<'a> {
     fn new(group: Group, name: &'a str, title: &'a str, protocol: &'a str) -> Self {
-        let (impact, symptoms, same_cause_as, counts, words, names, link, page, releases, counterexamples) =
+        let (impact, symptoms, same_cause_as, counts, found_as, bug, names, link, page, releases, counterexamples) =
             Default::default();
         Self {
             group,
@@ -276,7 +284,8 @@ impl<'a> IndexRow<'a> {
             symptoms,
             same_cause_as,
             counts,
-            words,
+            found_as,
+            bug,
             names,
             link,
             page,

@@ -23,3 +23,4 @@ pub(crate) mod results;
 pub(crate) mod review;
 pub(crate) mod search;
 pub(crate) mod server;
+mod verdict;

@@ -1,6 +1,6 @@
 //! The pages of a user's own questions and reports.
 //!
-//! A page's address depends only on its steps and on the file or the design that it belongs to. So other questions never
+//! A page's address depends only on its steps and on the name of the file or the design that it belongs to. So other questions never
 //! move it, and two questions never share it, even if their runs are equal.
 
 use std::sync::Arc;
@@ -13,6 +13,7 @@ use serde::Serialize;
 use super::catalogue::Counterexample;
 use super::results::{Headline, Standing, Subject};
 use super::review::ReviewPage;
+use super::search::Search;
 
 /// Steps in which no state violates a property.
 #[derive(Serialize)]
@@ -51,8 +52,17 @@ pub(super) fn slug_stem(configuration: &str, rest: &str) -> String {
     trace_id_prefix(&format!("{configuration}:{rest}")).replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-")
 }
 
+/// A question that this process has checked. Its explorer shows that result, and starts no other search.
+pub(super) struct Checked {
+    pub(super) configuration: String,
+    /// The slugs of its pages.
+    pub(super) pages: Vec<String>,
+    pub(super) search: Search,
+}
+
 #[derive(Default)]
 pub(crate) struct OwnPages {
+    pub(super) checked: Vec<Checked>,
     pub(crate) counterexamples: Vec<Counterexample>,
     pub(crate) plain: Vec<PlainRun>,
     pub(crate) reviews: Vec<ReviewPage>,
@@ -93,7 +103,33 @@ impl OwnPages {
         counterexamples.chain(plain).chain(self.reviews.iter().map(|page| page.slug.as_str()))
     }
 
-    /// The slug gets a number only if the same subject was given twice.
+    /// The result of the question that has this page. Without a page, that of the only question with this configuration.
+    pub(super) fn result_of(&self, configuration: &str, page: Option<&String>) -> Option<Search> {
+        let mut fitting = self.checked.iter().filter(|one| one.configuration == configuration);
+        let checked = match page {
+            Some(page) => fitting.find(|one| one.pages.contains(page))?,
+            None => fitting.next().filter(|_| fitting.next().is_none())?,
+        };
+        Some(checked.search.clone())
+    }
+
+    /// True if one of the user's questions or pages has this configuration.
+    pub(super) fn has_configuration(&self, name: &str) -> bool {
+        let mut reviewed = self.reviews.iter().flat_map(|page| [&page.own].into_iter().chain(&page.other));
+        self.checked.iter().any(|one| one.configuration == name)
+            || self.plain.iter().any(|run| run.instance.name() == name)
+            || reviewed.any(|run| run.configuration.as_deref() == Some(name))
+    }
+
+    /// The slug of the page that shows a violation of the property with this id.
+    pub(crate) fn page_of(&self, property: &str) -> Option<&str> {
+        let reviewed =
+            || self.reviews.iter().find(|page| !page.is_of_baseline && page.harm.property() == Some(property));
+        let own = self.counterexamples.iter().find(|page| page.property_id == property);
+        own.map(|page| page.slug.as_str()).or_else(|| Some(&reviewed()?.slug))
+    }
+
+    /// The slug gets a number only if two subjects have the same name, design and steps.
     fn slug_in(&self, subject: &Subject, stem: &str) -> String {
         // The hash ignores letter case, which two file names may differ in.
         let identity = format!("{:?} {}", subject.identity.as_bytes(), subject.design);

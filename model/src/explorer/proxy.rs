@@ -15,11 +15,12 @@ use fencepost_registry::{ModelInstance, Property};
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
 
+use super::pages::with_code;
 use super::search::{Found, doubt};
 use crate::cause::harm_rank;
+use crate::check::path::first_violations;
 use crate::check::scope::Unviolated;
 use crate::render::scenario;
-use crate::render::steps::first_violations;
 
 /// A configuration, opened at a path.
 pub(crate) struct View {
@@ -31,22 +32,28 @@ pub(crate) struct View {
     pub(crate) title: Option<String>,
     /// The slug of the page with the same steps.
     pub(crate) page: Option<String>,
+    /// The arguments of the process that "Run to completion" starts.
+    pub(crate) search: Vec<String>,
 }
 
 /// Changes to Stateright's files: a route, a text and its replacement.
-const EDITS: [(&str, &str, &str); 15] = [
+const EDITS: [(&str, &str, &str); 19] = [
     // Our script checks the address and the server before the page shows anything. Its URLs are relative, so that several
     // explorers can share one port.
     ("app.js", "fetch(`/.", "request(`."),
     ("app.js", "window.onhashchange();", ""),
     ("app.js", "refreshStatus();", ""),
+    ("app.js", "prevStep, svg})", "prevStep, svg, label})"),
+    ("app.js", "step.svg = svg;", "step.svg = svg; step.label = label ?? '';"),
+    ("app.js", "prevStep: step,", "prevStep: step, label: nextStep.label,"),
+    ("", "text: progress,", "html: progress,"),
     ("app.js", "' Safety holds: '", "' Holds in this state: '"),
     ("", "onclick=\"runToCompletion()\"", "id=\"run\" data-bind=\"disable: status().isRunning\""),
     ("", "</button>", "</button> <button id=\"stop\" data-bind=\"visible: status().isRunning\">Stop</button>"),
     ("", "attr: {title: 'Recent path: ' + recentPath}", "attr: {id: 'progress'}"),
     ("", "data: status().properties,", "data: status().properties.filter((one) => one.discoveryPath),"),
     ("", "<!-- ko if: showCurrent", concat!(include_str!("web/others.html"), "<!-- ko if: showCurrent")),
-    ("", "$data.icons + ' '", "violations($data)"),
+    ("", "$data.icons + ' '", "$data.label"),
     // Number the explorer's list from -1, because its first two entries are not steps.
     ("", "<ol class", "<ol start=\"-1\" class"),
     ("", "<h1><a href=\"/\">", "<h1><a href=\"./\">"),
@@ -64,6 +71,11 @@ const EDITS: [(&str, &str, &str); 15] = [
 ];
 
 impl View {
+    pub(crate) fn new(instance: Arc<dyn ModelInstance>, path: Indices) -> Self {
+        let search = vec![format!("--search={}", instance.name())];
+        Self { instance, path, property: None, title: None, page: None, search }
+    }
+
     pub(super) fn heading(&self) -> String {
         self.title.iter().map(String::as_str).chain([self.instance.name()]).collect::<Vec<_>>().join(": ")
     }
@@ -101,13 +113,11 @@ impl View {
         let (mut violated, mut others) = (Vec::new(), Vec::new());
         for (index, property) in self.instance.properties().iter().enumerate() {
             let own = opened.get(property.id).map(|step| Indices(self.path.0[..=*step].to_vec()));
-            let searched = found.violations.get(&index).map(|(path, is_shortest)| {
-                (path.clone(), if *is_shortest { "the shortest" } else { "from a random walk" })
-            });
-            let paths = searched.into_iter().chain(own.map(|path| (path, "on the stored path")));
+            let searched = found.violations.get(&index).map(|one| (Indices(one.path.clone()), one.remark.as_str()));
+            let paths = searched.into_iter().chain(own.map(|path| (path, "(on the stored path)")));
             let title = self.instance.property_title(property.id);
             if let Some((path, source)) = paths.min_by_key(|(path, _)| path.steps()) {
-                let words = format!("\u{26a0}\u{fe0f} Counterexample found at step {} ({source})", path.steps());
+                let words = format!("\u{26a0}\u{fe0f} Counterexample found at step {} {source}", path.steps());
                 violated.push((property.id, json!(["Always", title, path.to_string(), words])));
             } else {
                 others.extend(found.standing(property.id).map(|doubt| unviolated(&title, doubt)));
@@ -123,6 +133,7 @@ impl View {
             "unique_state_count": found.progress.unique,
             "max_depth": found.progress.depth,
             "recent_path": found.words(),
+            "progress_html": progress_html(&found.words()),
             "properties": violated.into_iter().map(|(_, entry)| entry).chain(others).collect::<Vec<_>>(),
         })
     }
@@ -146,11 +157,25 @@ impl View {
             }
             unviolated(&title, doubt(&rest.standing(property.id), " in this state").as_deref())
         };
+        let titles: Vec<_> = violated.iter().map(|property| self.instance.property_title(property.id)).collect();
+        state["label"] = Value::String(match (titles.is_empty(), rest.unchecked.is_empty()) {
+            (false, _) => format!("[\u{26a0}\u{fe0f} violates {}] ", titles.join(", ")),
+            (true, true) => "[no violation] ".to_owned(),
+            (true, false) => "[no violation, but some properties are off] ".to_owned(),
+        });
         state["properties"] = properties.iter().map(entry).collect();
         // The child process that drew this state knows neither the selected property nor earlier violations.
         if let Some(timeline) = timeline.filter(|timeline| timeline.has_pictures() && !violated.is_empty()) {
             state["svg"] = timeline.svg(self.property.as_deref()).into();
         }
+    }
+}
+
+/// A result starts with its word, and two spaces.
+fn progress_html(words: &str) -> String {
+    match words.split_once("  ") {
+        Some((word, rest)) => format!("<b class=\"word {}\">{word}</b> {}", word.to_lowercase(), with_code(rest)),
+        None => with_code(words),
     }
 }
 

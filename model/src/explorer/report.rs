@@ -10,13 +10,15 @@ use fencepost_fixtures::program::{printable, read_text};
 use fencepost_registry::{ModelInstance, Registry};
 
 use super::catalogue::Counterexample;
-use super::own::{OwnPages, PlainRun, slug_stem};
-use super::results::{Entry, Headline, Review, Steps, Subject, subjects};
+use super::own::{Checked, OwnPages, PlainRun, slug_stem};
+use super::results::{Entry, Harm, Headline, Review, Steps, Subject, subjects};
 use super::review::{DesignRun, ReviewPage};
+use super::search::Search;
 use crate::cause::{Cause, Diagnoser, Diagnosis};
 use crate::check::outcome::{CheckResult, Run};
+use crate::check::path::{Focus, judge, judge_repeated};
+use crate::render::check::summary::Summary;
 use crate::render::saved::Chosen;
-use crate::render::scenario;
 use crate::report::Report;
 
 type Failure = Box<dyn Error>;
@@ -65,7 +67,15 @@ impl Reader<'_> {
     pub(crate) fn add_check(&mut self, outcome: &CheckResult) -> Result<(), Failure> {
         let report = Report::of_check(outcome);
         self.pages.headlines.push(Headline::of(&report, None));
-        subjects(&report).into_iter().zip(outcome.runs()).try_for_each(|(subject, run)| self.add(subject, Some(run)))
+        let questions = Summary::new(outcome, false).questions();
+        for ((subject, run), question) in subjects(&report).into_iter().zip(outcome.runs()).zip(questions) {
+            self.add(subject, Some(run))?;
+            let subject = self.pages.subjects.last().expect("it was just added");
+            let pages = subject.entries.iter().filter_map(|entry| entry.page.clone()).chain(subject.page.clone());
+            let search = Search::finished(run, &question);
+            self.pages.checked.push(Checked { configuration: question.configuration, pages: pages.collect(), search });
+        }
+        Ok(())
     }
 
     /// Adds the violations of configurations for which nobody has said what to expect.
@@ -91,13 +101,17 @@ impl Reader<'_> {
                     let page = self.review_page(&subject, entry, review, steps)?;
                     self.pages.add_review_of(&subject, page)
                 }
-                None => self.add_entry(&subject, entry, self.open(steps, entry.property.as_deref())?, run)?,
+                None => self.add_entry(&subject, entry, self.open(steps, entry.harm.property())?, run)?,
             };
             subject.entries[index].page = Some(slug);
         }
         if let Some(steps) = subject.run.as_ref().filter(|_| subject.entries.iter().all(|one| one.steps.is_none())) {
             let Opened { instance, path, headings } = self.open(steps, None)?;
-            let results = if headings.is_empty() { Vec::new() } else { scenario::results(instance.as_ref(), &path) };
+            let mut results = Vec::new();
+            if !headings.is_empty() {
+                results = judge(instance.as_ref(), &path, None).map_or_default(|judgement| judgement.sentences());
+                results.extend(subject.caveats.iter().cloned());
+            }
             let page = PlainRun::new(&instance, path, Some(subject.title.clone()), headings, results);
             subject.page = Some(self.pages.add_run_of(&subject, page));
         }
@@ -127,7 +141,7 @@ impl Reader<'_> {
         steps: Opened,
         run: Option<&Run>,
     ) -> Result<String, Failure> {
-        let Some(property) = &entry.property else {
+        let Some(property) = entry.harm.property() else {
             let Opened { instance, path, headings } = steps;
             let page = PlainRun::new(&instance, path, Some(entry.title.clone()), headings, vec![entry.text.clone()]);
             return Ok(self.pages.add_run_of(subject, page));
@@ -146,18 +160,19 @@ impl Reader<'_> {
     ) -> Result<ReviewPage, Failure> {
         let (own, other) = match &review.runs {
             Some(runs) => {
-                let own = DesignRun::stored(&runs.own)?.ok_or("an entry's `runs` lack its own")?;
-                (DesignRun { command: entry.command.clone(), ..own }, DesignRun::stored(&runs.other)?)
+                let mut own = DesignRun::stored(&runs.own)?.ok_or("an entry's `runs` lack its own")?;
+                own.command.clone_from(&entry.command);
+                (own, DesignRun::stored(&runs.other)?)
             }
-            None => self.repeated(self.open(steps, entry.property.as_deref())?, review.other.as_deref())?,
+            None => self.repeated(entry, review, &self.open(steps, entry.harm.property())?)?,
         };
-        let property = entry.property.as_deref().unwrap_or(&entry.title);
+        let property = entry.harm.property().unwrap_or(&entry.title);
         Ok(ReviewPage {
             slug: slug_stem(&steps.configuration, &format!("{} {property} {}", steps.path, review.is_of_baseline)),
             title: entry.title.clone(),
             text: entry.text.clone(),
             standing: subject.standing(),
-            property: entry.property.clone(),
+            harm: entry.harm.clone(),
             is_of_baseline: review.is_of_baseline,
             own,
             other,
@@ -165,18 +180,38 @@ impl Reader<'_> {
         })
     }
 
-    /// The steps in their own design, and in the configuration `other`.
-    fn repeated(&self, steps: Opened, other: Option<&str>) -> Result<(DesignRun, Option<DesignRun>), Failure> {
-        let Opened { instance, path, .. } = steps;
-        let timeline = instance.timeline(&path).ok_or("the steps of an entry do not fit their model")?;
-        let own = DesignRun::of(instance.as_ref(), &path, timeline);
-        let Some(other) = other else { return Ok((own, None)) };
+    /// The steps in their own design, and in the other one.
+    fn repeated(
+        &self,
+        entry: &Entry,
+        review: &Review,
+        steps: &Opened,
+    ) -> Result<(DesignRun, Option<DesignRun>), Failure> {
+        let (instance, path) = (steps.instance.as_ref(), &steps.path);
+        // The baseline's bug is explained by the change, and a cause without a name by the step at which the change acts.
+        let property = entry.harm.property().filter(|_| !review.is_of_baseline);
+        let cause = property.and_then(|id| self.reported_cause(entry, instance, path, id));
+        let cause = cause.filter(|cause| cause.known().is_some());
+        let focus = property.zip(cause.as_ref());
+        let focus = focus.map(|(property, cause)| Focus { property, cause: Some(cause), registry: self.registry });
+        let judgement = judge(instance, path, focus).ok_or("the steps of an entry do not fit their model")?;
+        let own = DesignRun::of(instance, path, judgement);
+        let Some(other) = &review.other else { return Ok((own, None)) };
         let other = self.registry.resolve(other)?;
         if other.model() != instance.model() {
             return Err(format!("{} has another model than {}", other.name(), instance.name()).into());
         }
-        let script = instance.script(&path);
-        Ok((own, Some(DesignRun::of(other.as_ref(), &other.replayed(&script), other.repeated(&script)))))
+        let script = instance.script(path);
+        let repeated = other.replayed(&script);
+        // The other design may need further steps before it is at rest.
+        let settled = matches!(entry.harm, Harm::Ending(_)).then(|| other.settled(&script));
+        let other = match settled.filter(|settled| *settled != repeated) {
+            Some(path) => {
+                DesignRun::of(other.as_ref(), &path, judge(other.as_ref(), &path, None).expect("its own path"))
+            }
+            None => DesignRun::of(other.as_ref(), &repeated, judge_repeated(other.as_ref(), instance, path)),
+        };
+        Ok((own, Some(other)))
     }
 
     fn counterexample(
@@ -201,7 +236,11 @@ impl Reader<'_> {
             let known: Option<&Cause> = cause.as_ref().and_then(Diagnosis::known);
             let chosen = Chosen { instance: instance.as_ref(), path: &path, property: Some(id), title };
             let trace = chosen.saved(known, self.registry);
-            Counterexample::of_steps(&instance, &path, id, title, cause).chosen(trace, headings, Vec::new())
+            Counterexample::of_steps(&instance, &path, id, title, cause).chosen(
+                trace,
+                headings,
+                subject.caveats.clone(),
+            )
         };
         if page.explanation.is_none() && !entry.text.is_empty() {
             page.explanation = Some(entry.text.clone());

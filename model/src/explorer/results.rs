@@ -1,5 +1,7 @@
 //! The results of checks and hunts, as the index lists them. Every text is a report's, and nothing here decides a verdict.
 
+use std::path::Path;
+
 use fencepost_fixtures::program::printable;
 use serde::Serialize;
 
@@ -30,7 +32,7 @@ pub(crate) struct Subject {
     pub(super) word: String,
     /// The file's title, or else the design.
     pub(super) title: String,
-    /// What stays the same if other subjects are added: the file, or else the design.
+    /// What stays the same if other subjects are added: the file's name, or else the design.
     #[serde(skip)]
     pub(super) identity: String,
     /// The question file.
@@ -42,6 +44,9 @@ pub(crate) struct Subject {
     #[serde(skip)]
     pub(crate) failure: Option<String>,
     pub(super) conclusion: Vec<String>,
+    /// Sentences that qualify the result, such as why a step of a story cannot happen.
+    #[serde(skip)]
+    pub(super) caveats: Vec<String>,
     /// Further texts, each after its label.
     facts: Vec<(&'static str, String)>,
     /// The added harms come first.
@@ -67,9 +72,8 @@ pub(super) struct Entry {
     pub(super) text: String,
     #[serde(skip)]
     pub(super) steps: Option<Steps>,
-    /// The id of the violated property. `None` for a harm that no state shows.
     #[serde(skip)]
-    pub(super) property: Option<String>,
+    pub(super) harm: Harm,
     /// The name of its cause.
     #[serde(skip)]
     pub(super) cause: Option<String>,
@@ -82,6 +86,23 @@ pub(super) struct Entry {
     pub(super) page: Option<String>,
     /// The command that prints its steps.
     pub(super) command: Option<String>,
+}
+
+#[derive(Clone, Default)]
+pub(crate) enum Harm {
+    /// The id of the violated property.
+    Violation(String),
+    /// The last state is worse than the other design's, as this sentence says.
+    Ending(String),
+    /// Work that never finishes. No state of the path shows it.
+    #[default]
+    Endless,
+}
+
+impl Harm {
+    pub(crate) fn property(&self) -> Option<&str> {
+        if let Self::Violation(property) = self { Some(property) } else { None }
+    }
 }
 
 #[derive(Clone)]
@@ -138,8 +159,13 @@ fn lead(change: Option<Effect>) -> &'static str {
     }
 }
 
+/// The part of a file's path that does not depend on how it was typed.
+fn file_name(path: &str) -> String {
+    Path::new(path).file_name().unwrap_or_default().display().to_string()
+}
+
 /// Most of a check's problems are clauses.
-fn sentence(text: &str) -> String {
+pub(super) fn sentence(text: &str) -> String {
     let is_whole = text.ends_with(['.', '!', '?']);
     if is_whole { text.to_owned() } else { format!("{text}.") }
 }
@@ -231,7 +257,8 @@ impl Subject {
         let mut subject = Self {
             word: question.result.clone(),
             title: question.title.clone().or_else(|| question.file.clone()).unwrap_or_else(|| question.design.clone()),
-            identity: question.file.clone().unwrap_or_else(|| question.design.clone()),
+            identity: question.file.as_deref().map_or(question.design.clone(), file_name),
+            caveats: question.caveats.clone(),
             file: question.file.clone(),
             design: question.design.clone(),
             baseline: question.baseline.clone(),
@@ -269,7 +296,7 @@ impl Subject {
         let mut subject = Self {
             word: word(report.exit_code).to_owned(),
             title: format!("The hunt of {}", hunt.design),
-            identity: format!("hunt {}", hunt.name),
+            identity: format!("hunt {}", hunt.file.as_deref().map_or(hunt.name.clone(), file_name)),
             file: hunt.file.clone(),
             design: hunt.design.clone(),
             baseline: hunt.baseline.clone(),
@@ -357,7 +384,7 @@ impl Entry {
             review: change.map(|effect| Review { effect, is_of_baseline, other, runs: None }),
             text: worded.explanation.clone().filter(|text| !worded.text.contains(text)).unwrap_or_default(),
             steps,
-            property: Some(verdict.property.clone()),
+            harm: Harm::Violation(verdict.property.clone()),
             cause: verdict.of_violation.cause.cause.clone(),
             is_shortest: !is_story && verdict.of_violation.shortest != Some(false),
             ..Self::default()
@@ -369,7 +396,7 @@ impl Entry {
             word: "FAIL",
             title: format!("{} is violated in {}", found.name, found.configuration),
             steps: Some(Steps::new(&found.configuration, &found.path)),
-            property: Some(found.property.clone()),
+            harm: Harm::Violation(found.property.clone()),
             ..Self::default()
         }
     }
@@ -390,7 +417,7 @@ impl Entry {
             title,
             text: one.description.clone(),
             steps: Some(Steps::new(&one.configuration, &one.path)),
-            property: one.stall.is_none().then(|| one.property.clone()),
+            harm: if one.stall.is_some() { Harm::Endless } else { Harm::Violation(one.property.clone()) },
             cause: Some(one.cause.clone()),
             is_shortest: one.shortest,
             review: one.change.map(|effect| Review {
@@ -411,6 +438,7 @@ impl Entry {
         Self {
             word: entry_word(cost.as_expected),
             title: cost.harm.clone(),
+            harm: Harm::Ending("The design ends with this harm.".to_owned()),
             text: format!("The events: {}. {}", cost.events.join("; "), cost.description),
             steps: Some(Steps::new(&cost.configuration, path)),
             review: Some(Review { effect: Effect::Added, is_of_baseline: false, other, runs: cost.runs.clone() }),

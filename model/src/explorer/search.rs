@@ -16,6 +16,9 @@ use indicatif::HumanCount;
 use serde::{Deserialize, Serialize};
 
 use super::backend::{exit_with_input, spawn};
+use super::results::sentence;
+use crate::cause::Length;
+use crate::check::outcome::Run;
 use crate::check::plan::Plan;
 use crate::check::progress::Watcher;
 use crate::check::schedule::Item;
@@ -23,6 +26,7 @@ use crate::check::scope::Standing;
 use crate::check::verdict::Answer;
 use crate::check::{CheckError, Checker, Options};
 use crate::matrix::Matrix;
+use crate::render::check::question::QuestionResult;
 use crate::render::check::summary::Summary;
 use crate::search_choice::Engine;
 
@@ -32,13 +36,20 @@ pub(crate) type LimitFlags = Vec<(StopReason, String)>;
 #[derive(Serialize, Deserialize)]
 enum Event {
     Progress(Progress),
-    Violation { property: usize, path: Vec<usize>, is_shortest: bool },
+    Violation { property: usize, found: Violation },
     End(End),
 }
 
 #[derive(Serialize, Deserialize)]
+pub(super) struct Violation {
+    pub(super) path: Vec<usize>,
+    /// Completes "Counterexample found at step 9".
+    pub(super) remark: String,
+}
+
+#[derive(Serialize, Deserialize)]
 enum End {
-    /// The result in sentences, and the [`doubt`] about each unviolated property.
+    /// What `check` says, starting with its word, and the [`doubt`] about each unviolated property.
     Complete(String, BTreeMap<String, Option<String>>),
     Cut(StopReason),
     /// The process ended without a result, with this exit status.
@@ -56,9 +67,12 @@ fn send(event: &Event) {
     let _ = writeln!(io::stdout(), "{}", serde_json::to_string(event).expect("an event is plain data"));
 }
 
-fn send_violation(property: usize, path: &Indices, is_shortest: bool) {
-    send(&Event::Violation { property, path: path.0.clone(), is_shortest });
+fn violation(property: usize, path: &Indices, remark: &str) -> Event {
+    Event::Violation { property, found: Violation { path: path.0.clone(), remark: remark.to_owned() } }
 }
+
+const SHORTEST: &str = "(the shortest)";
+const SAMPLED: &str = "(from a random walk)";
 
 struct Sender;
 
@@ -68,10 +82,10 @@ impl Watcher for Sender {
         send(&Event::Progress(progress));
     }
     fn violation(&self, item: &Item, property: usize, path: &Indices) {
-        send_violation(property, path, item.instance.walks().is_none());
+        send(&violation(property, path, if item.instance.walks().is_none() { SHORTEST } else { SAMPLED }));
     }
     fn sampled_violation(&self, _: &Item, property: usize, path: &Indices) {
-        send_violation(property, path, false);
+        send(&violation(property, path, SAMPLED));
     }
     fn finished(&self, _: &Item) {}
     fn end(&self) {}
@@ -90,26 +104,43 @@ pub(crate) fn run(plan: Plan, options: &Options, registry: &Registry) -> Result<
         start: Instant::now(),
     };
     let outcome = checker.run(plan)?;
-    let run = &outcome.runs()[0];
-    send(&Event::Progress(run.counted().progress));
+    results(&outcome.runs()[0], &Summary::new(&outcome, false).questions()[0]).iter().for_each(send);
+    Ok(())
+}
+
+/// What a finished check has found.
+fn results(run: &Run, question: &QuestionResult) -> Vec<Event> {
+    let mut events = vec![Event::Progress(run.counted().progress)];
     for (property, id, path) in run.paths() {
-        send_violation(property, path, !run.is_sampled(id) && run.instance.walks().is_none());
+        let source = match &question.story {
+            Some(_) => "(in the story)",
+            None if run.is_sampled(id) || run.instance.walks().is_some() => SAMPLED,
+            None => SHORTEST,
+        };
+        let cause = run.causes.get(id).and_then(|cause| cause.words(Length::Short));
+        events.push(violation(
+            property,
+            path,
+            &format!("{source}{}", cause.map_or_default(|cause| format!(", {cause}"))),
+        ));
     }
     let cut =
         run.judged.verdicts.iter().find_map(|one| if let Answer::Cut(cut) = one.found { Some(cut) } else { None });
     if let Some(cut) = cut {
-        send(&Event::End(End::Cut(cut)));
-        return Ok(());
+        events.push(Event::End(End::Cut(cut)));
+        return events;
     }
-    let rest = run.unviolated.as_ref().expect("the search was not cut short");
-    let question = Summary::new(&outcome, false).questions().remove(0);
-    let mut sentences = [question.conclusion, question.caveats].concat();
+    let mut sentences: Vec<_> = question.conclusion.iter().chain(&question.caveats).map(|one| sentence(one)).collect();
     sentences.extend((!question.not_covered.is_empty()).then(|| format!("Not covered: {}.", question.not_covered)));
     let untested = run.judged.untested.as_ref().map(|_| "Not tested".to_owned());
-    let ids = rest.exercised.iter().chain(&rest.not_exercised);
-    let doubts = ids.map(|id| ((*id).to_owned(), doubt(&rest.standing(id), "").or_else(|| untested.clone())));
-    send(&Event::End(End::Complete(sentences.join(" "), doubts.collect())));
-    Ok(())
+    let mut doubts = BTreeMap::new();
+    if let Some(rest) = &run.unviolated {
+        for id in rest.exercised.iter().chain(&rest.not_exercised) {
+            doubts.insert((*id).to_owned(), doubt(&rest.standing(id), "").or_else(|| untested.clone()));
+        }
+    }
+    events.push(Event::End(End::Complete(format!("{}  {}", question.result, sentences.join(" ")), doubts)));
+    events
 }
 
 /// The child's last words if a step does not return after a limit.
@@ -121,8 +152,9 @@ pub(crate) fn report_stuck(limits: &Limits) {
 #[derive(Default)]
 pub(super) struct Found {
     pub(super) progress: Progress,
-    /// The counterexample of each property, by its index, and whether it is a shortest one.
-    pub(super) violations: BTreeMap<usize, (Indices, bool)>,
+    /// The counterexample of each property, by its index.
+    pub(super) violations: BTreeMap<usize, Violation>,
+    /// `None` if the check ran before the server started.
     start: Option<Instant>,
     end: Option<(End, Duration)>,
     limits: LimitFlags,
@@ -148,14 +180,15 @@ impl Found {
 
     /// The progress, or how the search ended.
     pub(super) fn words(&self) -> String {
-        let Some(start) = self.start else { return "no search is running".to_owned() };
         let Some((end, time)) = &self.end else {
+            let Some(start) = self.start else { return "no search is running".to_owned() };
             let (seconds, states) = (start.elapsed().as_secs(), HumanCount(self.progress.unique));
             return format!("Searching for {seconds} s, with {states} states so far.");
         };
-        let seconds = time.as_secs_f64();
+        let time = self.start.map_or_default(|_| format!(" after {:.1} s", time.as_secs_f64()));
         let how = match end {
-            End::Complete(sentences, _) => return format!("Done in {seconds:.1} s. {sentences}"),
+            End::Complete(result, _) if self.start.is_none() => return result.clone(),
+            End::Complete(result, _) => return format!("{result} The search of the whole configuration ended{time}."),
             End::Cut(StopReason::Interrupted) => "You stopped the search".to_owned(),
             End::Cut(cut) => match self.limits.iter().find(|(limit, _)| limit == cut) {
                 Some((_, flag)) => format!("The {cut} ({}) ended the search", flag.replace('=', " ")),
@@ -163,17 +196,26 @@ impl Found {
             },
             End::Died(status) => format!("The search's process ended without a result ({status})"),
         };
-        format!("{how} after {seconds:.1} s. A property without a counterexample is undecided.")
+        format!("ERROR  {how}{time}. A property without a counterexample is undecided.")
     }
 
     /// Ends a search that still runs.
     pub(super) fn stop(&mut self) {
-        self.finish(End::Cut(StopReason::Interrupted));
+        if self.is_running() {
+            self.finish(End::Cut(StopReason::Interrupted));
+        }
     }
 
     fn finish(&mut self, end: End) {
-        if let Some(start) = self.input.take().and(self.start) {
-            self.end = Some((end, start.elapsed()));
+        self.input = None;
+        self.end.get_or_insert((end, self.start.map_or_default(|start| start.elapsed())));
+    }
+
+    fn receive(&mut self, event: Event) {
+        match event {
+            Event::Progress(progress) => self.progress = progress,
+            Event::Violation { property, found } => drop(self.violations.insert(property, found)),
+            Event::End(end) => self.finish(end),
         }
     }
 }
@@ -183,9 +225,17 @@ impl Found {
 pub(super) struct Search(Arc<Mutex<Found>>);
 
 impl Search {
-    pub(super) fn start(configuration: &str, limits: &LimitFlags) -> io::Result<Self> {
-        let flags = limits.iter().map(|(_, flag)| flag.clone());
-        let mut child = spawn(&flags.chain([format!("--search={configuration}")]).collect::<Vec<_>>())?;
+    /// The result of a check that has already run.
+    pub(super) fn finished(run: &Run, question: &QuestionResult) -> Self {
+        let mut found = Found::default();
+        results(run, question).into_iter().for_each(|event| found.receive(event));
+        Self(Arc::new(Mutex::new(found)))
+    }
+
+    /// `question` has the child's arguments: `--search` with a configuration, and the flags that change it.
+    pub(super) fn start(question: &[String], limits: &LimitFlags) -> io::Result<Self> {
+        let flags = limits.iter().map(|(_, flag)| flag);
+        let mut child = spawn(&flags.chain(question).cloned().collect::<Vec<_>>())?;
         let (input, output) = (child.stdin.take(), child.stdout.take().expect("the output is piped"));
         let found = Found { start: Some(Instant::now()), limits: limits.clone(), input, ..Found::default() };
         let search = Self(Arc::new(Mutex::new(found)));
@@ -194,14 +244,7 @@ impl Search {
             // A user's model may print lines of its own.
             let lines = BufReader::new(output).split(b'\n').map_while(Result::ok);
             for event in lines.filter_map(|line| serde_json::from_slice(&line).ok()) {
-                let mut found = shared.found();
-                match event {
-                    Event::Progress(progress) => found.progress = progress,
-                    Event::Violation { property, path, is_shortest } => {
-                        found.violations.insert(property, (Indices(path), is_shortest));
-                    }
-                    Event::End(end) => found.finish(end),
-                }
+                shared.found().receive(event);
             }
             let status = child.wait().map_or_else(|error| error.to_string(), |status| status.to_string());
             shared.found().finish(End::Died(status));

@@ -5,17 +5,20 @@
 //! | `/index.html` | the index |
 //! | `/SLUG.html` | a run, step by step |
 //! | `/finding-NAME.html` | a finding's page of the manual |
-//! | `/explore/SLUG/...` | Stateright's routes for its configuration, and `.stop`; the page opens at the run's last state |
+//! | `/explore/SLUG/...` | Stateright's routes for its configuration; the page opens at the run's last state |
 //! | `/explore/SLUG--story/...` | the same for the path on the page, if that is not the shortest one |
 //! | `/explore/CONFIGURATION/...` | the same for any configuration, with its bounds and rules in its name |
 //! | `/...` | the same for the configuration on the command line |
 //! | `/` | a redirect to that configuration's own address, so that a copied link names it; without one, the index |
+//!
+//! An explorer also has `.stop`, `.verdict/STEP/PATH` with the judgement of a path, and `.page/PATH`, which leads to its page.
 //!
 //! In place of a slug, any name or title of a bug redirects to that slug.
 //!
 //! Each page gets a tag for its contents, which its script sends back in `If-Match`. After a restart with another
 //! question, the response is 412, so that a tab never mixes two models.
 
+use std::cell::OnceCell;
 use std::collections::HashMap;
 use std::error::Error;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
@@ -26,19 +29,22 @@ use std::time::SystemTime;
 
 use fencepost_engine::path::{Indices, PathError};
 use fencepost_registry::{Registry, RenderError, UnknownName};
+use minijinja::HtmlEscape;
 use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use tiny_http::{Method, Request};
 
 use super::backend::Backends;
-use super::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
+use super::catalogue::{Counterexample, Group, counterexamples, linked_findings, listed_findings};
 use super::http::{self, Reply, header};
 use super::own::{OwnPages, PlainRun};
 use super::pages::{Mode, Pages};
 use super::proxy::View;
 use super::search::{LimitFlags, Search};
+use super::verdict::{Explained, panel};
 use super::{address, index, manual};
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{NamedBug, Violation, bugs_named};
+use crate::text_search::key;
 
 /// Serves until the process ends. `root` is the explorer at `/`, and `limits` apply to each search that a page starts.
 pub(crate) fn serve(
@@ -59,6 +65,8 @@ pub(crate) fn serve(
         views: HashMap::new(),
         backends: Backends::default(),
         searches: HashMap::new(),
+        explained: HashMap::new(),
+        links: OnceCell::new(),
         built: std::env::current_exe().and_then(|program| program.metadata()?.modified()).ok(),
         limits,
         registry,
@@ -81,8 +89,12 @@ struct Site<'a> {
     /// The explorers that were requested, by their slugs.
     views: HashMap<String, Rc<View>>,
     backends: Backends,
-    /// The latest search of each configuration.
-    searches: HashMap<String, Search>,
+    /// The latest search of each question, by its arguments.
+    searches: HashMap<Vec<String>, Search>,
+    /// The violations of the paths that were requested, by the configuration, the preferred property and the path.
+    explained: HashMap<String, Option<Explained>>,
+    /// Where the names and the titles of the index lead.
+    links: OnceCell<HashMap<String, String>>,
     limits: LimitFlags,
     /// When the program was built. In another build, the same configuration can have other steps.
     built: Option<SystemTime>,
@@ -102,7 +114,7 @@ enum Resource<'r> {
 
 fn is_explorers(route: &str) -> bool {
     ["", "app.css", "app.js", "knockout-3.5.0.js", ".status", ".states", ".runtocompletion", ".stop"].contains(&route)
-        || route.starts_with(".states/")
+        || [".states/", ".verdict/", ".page/"].iter().any(|start| route.starts_with(start))
 }
 
 /// A browser keeps the address's step, because `location` has none.
@@ -134,7 +146,7 @@ impl Site<'_> {
         let resource = self.find(route.trim_start_matches('/'))?;
         let tag = match &resource {
             Resource::Page(text) => tag_of(text),
-            Resource::Explorer(view, _) => tag_of((self.built, view.heading(), &view.path)),
+            Resource::Explorer(view, _) => tag_of((self.built, view.heading(), &view.path, self.superseded(view))),
             Resource::Moved(_) | Resource::Name(..) => String::new(),
         };
         if header(request, "If-Match").is_some_and(|expected| expected != tag) {
@@ -218,14 +230,12 @@ impl Site<'_> {
         let view =
             if let Some(PlainRun { instance, path, title, .. }) = self.own.plain.iter().find(|run| run.slug == slug) {
                 View {
-                    instance: instance.clone(),
-                    path: path.clone(),
-                    property: None,
                     title: Some(title.clone()),
                     page: Some(slug.to_owned()),
+                    ..View::new(instance.clone(), path.clone())
                 }
             } else if let Some(instance) = slug.contains('/').then(|| self.registry.resolve(slug).ok()).flatten() {
-                View { instance, path: Indices(vec![0]), property: None, title: None, page: None }
+                View::new(instance, Indices(vec![0]))
             } else {
                 let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
                     return Ok(None);
@@ -234,11 +244,10 @@ impl Site<'_> {
                 let Violation { instance, path, property } =
                     if slug == entry.slug { entry.shortest()? } else { entry.shown(self.registry)? };
                 View {
-                    instance,
-                    path,
                     property: Some(property.to_owned()),
                     title: Some(entry.title.clone()),
                     page: Some(entry.slug.clone()),
+                    ..View::new(instance, path)
                 }
             };
         Ok(Some(Rc::clone(self.views.entry(slug.to_owned()).or_insert(Rc::new(view)))))
@@ -249,7 +258,10 @@ impl Site<'_> {
         let name = route.trim_end_matches('/').trim_end_matches(".html").trim_end_matches(".HTML");
         let Some(link) = self.link_named(name) else {
             let why = bugs_named(name, self.registry).first().map(|bug| without_steps(bug));
-            let why = why.or_else(|| mentions(name, self.registry));
+            let mut why = why.or_else(|| mentions(name, self.registry));
+            if why.is_none() && name.contains('/') {
+                why = self.registry.resolve(name).err().map(|error| error.to_string());
+            }
             let nearest = UnknownName::new("page", name, self.entries.iter().map(|entry| entry.slug.clone())).nearest;
             let page = self.pages.missing(name, why, nearest, self.root.as_deref().map(View::heading));
             return Reply::new(404, "text/html", page);
@@ -271,25 +283,75 @@ impl Site<'_> {
             [first, ..] => first.as_finding().map(manual::link),
             _ => None,
         };
-        let rows = || index::bugs(entries, &listed_findings(entries, true), true, self.registry);
+        let links = || index::links(&index::bugs(entries, &listed_findings(entries, true), true, self.registry));
         // A user's title must not take a bug's name.
         let titled = || {
             let runs = self.own.plain.iter().map(|run| (&run.title, &run.slug));
             let reviews = self.own.reviews.iter().map(|page| (&page.title, &page.slug));
             let all = entries.iter().map(|entry| (&entry.title, &entry.slug)).chain(runs).chain(reviews);
-            let equal = all.filter(|(title, _)| index::key(title) == index::key(name));
+            let equal = all.filter(|(title, _)| key(title) == key(name));
             Some(format!("{}.html", equal.min_by_key(|(title, _)| *title != name)?.1))
         };
         let link = slug.map(|slug| format!("{slug}.html")).or_else(finding);
-        link.or_else(|| index::link_named(name, &rows())).or_else(titled)
+        link.or_else(|| self.links.get_or_init(links).get(&key(name)).cloned()).or_else(titled)
+    }
+
+    /// The line for a configuration that the user's current questions do not have, as after an edit of their file.
+    fn superseded(&self, view: &View) -> Option<String> {
+        let name = view.instance.name();
+        let own_pages = self.entries[..self.listed].iter().filter(|entry| entry.group == Group::Own);
+        let mut configurations =
+            own_pages.map(|entry| &entry.instance).chain(self.root.iter().map(|root| &root.instance));
+        // The address of a page's explorer has that page's slug, which no edit can give to other steps.
+        if view.page.is_some() || self.own.has_configuration(name) || configurations.any(|own| own.name() == name) {
+            return None;
+        }
+        let current = match &self.root {
+            Some(root) => format!("<a href=\"/\">Open the current question</a>: {}", HtmlEscape(&root.heading())),
+            None if self.own.subjects.is_empty() => return None,
+            None => "<a href=\"/index.html\">Open the current questions</a>".to_owned(),
+        };
+        Some(format!("<p id=\"superseded\">This address shows an earlier or another question. {current}</p>"))
+    }
+
+    /// Handles `.verdict` and `.page`. Only the first has a step.
+    fn explain(&mut self, view: &View, path: &str, step: Option<usize>) -> Reply {
+        let path = match path.parse().and_then(|path| view.instance.violated(&path).map(|_| path)) {
+            Ok(path) => path,
+            Err(error) => return Reply::text(404, error.to_string()),
+        };
+        let identity = format!("{} {:?} {path}", view.instance.name(), view.property);
+        let explained = self.explained.entry(identity).or_insert_with(|| Explained::of(view, &path, self.registry));
+        if let Some(step) = step {
+            let texts = panel(view, &path, step, explained.as_ref(), self.registry);
+            return Reply::new(200, "application/json", texts.to_string());
+        }
+        let Some(explained) = explained else { return Reply::text(404, "This path has no violation to explain.\n") };
+        let page = explained.page(view, &path, self.registry);
+        let location = format!("/{}.html", page.slug);
+        if self.entries.iter().all(|entry| entry.slug != page.slug) {
+            self.entries.push(page);
+        }
+        moved(&location)
     }
 
     fn explore(&mut self, view: &View, method: &Method, route: &str, tag: &str) -> Result<Reply, Box<dyn Error>> {
         let configuration = view.instance.name();
-        let search = self.searches.entry(configuration.to_owned()).or_default();
         if (*method == Method::Post) != matches!(route, ".runtocompletion" | ".stop") {
             return Ok(Reply::text(405, "Only .runtocompletion and .stop take POST, and they take nothing else.\n"));
         }
+        if let Some(path) = route.strip_prefix(".page/") {
+            return Ok(self.explain(view, path, None));
+        }
+        if let Some(rest) = route.strip_prefix(".verdict/") {
+            return Ok(match rest.split_once('/').map(|(step, path)| (step.parse(), path)) {
+                Some((Ok(step), path)) => self.explain(view, path, Some(step)),
+                _ => Reply::text(404, "The route is .verdict/STEP/PATH.\n"),
+            });
+        }
+        let superseded = self.superseded(view).unwrap_or_default();
+        let checked = self.own.result_of(configuration, view.page.as_ref());
+        let search = self.searches.entry(view.search.clone()).or_default();
         if let Some(parent) = route.strip_prefix(".states") {
             let parent = match path_in(view, parent.trim_matches('/')) {
                 Ok(path) => path,
@@ -301,13 +363,13 @@ impl Site<'_> {
         match route {
             ".status" => {}
             ".stop" => search.found().stop(),
-            ".runtocompletion" if search.found().is_running() || search.found().is_complete() => {}
-            ".runtocompletion" => *search = Search::start(configuration, &self.limits)?,
+            ".runtocompletion" if checked.is_some() || search.found().is_running() || search.found().is_complete() => {}
+            ".runtocompletion" => *search = Search::start(&view.search, &self.limits)?,
             file => {
                 let body = view.file(file, self.backends.get(configuration, file)?);
                 return Ok(match file {
                     "" => watched(
-                        &body,
+                        &body.replacen("<main", &format!("{superseded}<main"), 1),
                         tag,
                         &view.path,
                         &view.page.as_ref().map_or_default(|slug| format!("{slug}.html")),
@@ -317,7 +379,7 @@ impl Site<'_> {
                 });
             }
         }
-        let status = view.status(&search.found());
+        let status = view.status(&checked.as_ref().unwrap_or(search).found());
         Ok(Reply::new(200, "application/json", status.to_string()))
     }
 }

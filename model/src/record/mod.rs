@@ -4,9 +4,11 @@
 //! |---|---|
 //! | `presence` | `results/presence.json`: the releases whose model shows each finding |
 //! | `claims` | `results/claims.json`: the releases whose model confirms each claim about a setting |
+//! | `identifiers` | `results/identifiers.json`: the errors and requests in each bug's run, for the search |
 //! | `paths` | `hunt/paths`: the counterexamples that a hunt replays |
 
 pub(crate) mod claims;
+mod identifiers;
 mod paths;
 pub(crate) mod presence;
 
@@ -33,6 +35,7 @@ struct Arguments {
 enum Results {
     Presence,
     Claims,
+    Identifiers,
     Paths,
 }
 
@@ -52,6 +55,9 @@ pub fn main(folder: &Path) -> ExitCode {
             }
             Results::Claims => {
                 problems.extend(save("data/results/claims.json", json(&claims::results(&registry))).err());
+            }
+            Results::Identifiers => {
+                problems.extend(save("data/results/identifiers.json", json(&identifiers::results(&registry))).err());
             }
             Results::Paths => {
                 for file in MODELS.iter().map(|model| format!("data/hunt/paths/{}.yaml", model.name())) {

@@ -1,18 +1,14 @@
-//! A path that a user has chosen: what it violates, and how it can continue. Unlike a counterexample, it can
+//! A path that a user has chosen, and how it can continue. Unlike a counterexample, it can
 //! violate nothing, or go on after a violation.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
 use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, RenderError};
 
-use super::steps::first_violations;
 use crate::cause::harm_rank;
-use crate::check::scope::{Standing, Unviolated};
 
 /// The command that shows a path of this configuration, up to the path's indices.
 pub(crate) fn command(instance: &dyn ModelInstance) -> String {
@@ -55,34 +51,6 @@ pub(crate) fn listed(actions: &[(usize, String)]) -> String {
         let _ = write!(text, "\n{index:>4}  {}", action.replace('\n', " "));
     }
     text
-}
-
-/// One sentence for each property that a state of the path violates, and for each event that switched properties off.
-pub(crate) fn results(instance: &dyn ModelInstance, path: &Indices) -> Vec<String> {
-    let violated = instance.timeline(path).as_ref().map_or_default(first_violations);
-    let sentences = violated.iter().map(|(id, step)| format!("Step {step} violates {}.", instance.property_title(id)));
-    sentences.chain(unviolated(instance, path)).collect()
-}
-
-/// Says if the path violates nothing, and which properties an event has switched off.
-pub(crate) fn unviolated(instance: &dyn ModelInstance, path: &Indices) -> Vec<String> {
-    let Some(timeline) = instance.timeline(path) else { return Vec::new() };
-    let (mut sentences, violated) = (Vec::new(), first_violations(&timeline));
-    if violated.is_empty() {
-        sentences.push("This path violates no property.".to_owned());
-    }
-    let rest =
-        Unviolated::new(instance, PropertyFlags { failed: 0, ..instance.flags_after(&instance.script(path)) }, false);
-    let mut unchecked = BTreeMap::<_, Vec<_>>::new();
-    for property in instance.properties().iter().filter(|property| !violated.contains_key(property.id)) {
-        if let Standing::Conditional(when) | Standing::NotChecked(when) = rest.standing(property.id) {
-            unchecked.entry(when).or_default().push(instance.property_name(property.id));
-        }
-    }
-    for (when, names) in unchecked {
-        sentences.push(format!("Not checked {when}, unless you add --unconditional: {}.", names.join(", ")));
-    }
-    sentences
 }
 
 /// How the path can continue.

@@ -6,10 +6,9 @@ use fencepost_engine::path::{Indices, PathError};
 use fencepost_engine::timeline::Timeline;
 use fencepost_fixtures::program::wrap;
 use fencepost_registry::ModelInstance;
-use indexmap::IndexMap;
 
 use super::bug::fix_warning;
-use crate::cause::Mistake;
+use crate::check::path::Judgement;
 
 const COLUMNS: usize = 100;
 
@@ -41,14 +40,13 @@ pub(crate) fn text(
     path: &Indices,
     claim: Option<Claim<'_>>,
     detail: Detail,
-    mistake: Option<&Mistake>,
+    judgement: &Judgement,
     headings: &[(usize, String)],
 ) -> Result<String, PathError> {
     let (property, is_shortest) = (claim.map(|claim| claim.id), claim.is_some_and(|claim| claim.is_shortest));
-    let (steps, violated, timeline) = (path.steps(), instance.violated(path)?, instance.timeline(path));
-    let verdict = timeline.as_ref().zip(property).and_then(|(timeline, property)| timeline.verdict(property));
-    let claim = violated.iter().find(|claim| property == Some(claim.id)).map(|claim| (claim.id, claim.statement));
-    let mut text = match claim.or(verdict.map(|verdict| (verdict.id, verdict.statement))) {
+    let (steps, timeline) = (path.steps(), &judgement.timeline);
+    let verdict = property.and_then(|property| timeline.verdict(property));
+    let mut text = match verdict.map(|verdict| (verdict.id, verdict.statement)) {
         Some((id, statement)) => {
             let result = if is_shortest { "fails in" } else { "is violated in this run of" };
             format!("{} \"{statement}\" {result} {}:\n", instance.property_title(id), counted(steps))
@@ -56,18 +54,18 @@ pub(crate) fn text(
         None => format!("{} of {}:\n", counted(steps), instance.name()),
     };
     let mut lines = instance.narrate(path)?;
-    match (&timeline, detail) {
-        (Some(timeline), Detail::Full) => {
+    match detail {
+        Detail::Full => {
             let _ = writeln!(text, "      initial state:{}", indented(&timeline.frames[0].state, 8));
             for (line, frame) in lines.iter_mut().zip(&timeline.frames[1..]) {
                 let _ = write!(line, "\n  state:{}", indented(&frame.state, 4));
             }
         }
-        (Some(timeline), Detail::Changes) if timeline.has_pictures() => {
+        Detail::Changes if timeline.has_pictures() => {
             let _ = writeln!(text, "   0  {}", indented(&with_changes(timeline, 0), 6).trim_start());
             lines = (1..=steps).map(|step| with_changes(timeline, step)).collect();
         }
-        _ => {}
+        Detail::Changes => {}
     }
     for step in 0..=steps {
         text.extend(
@@ -75,23 +73,22 @@ pub(crate) fn text(
         );
         text.extend(lines.get(step).map(|line| format!("{:>4}  {}\n", step + 1, indented(line, 6).trim_start())));
     }
-    let mut others =
-        timeline.as_ref().map_or_else(|| violated.iter().map(|claim| (claim.id, steps)).collect(), first_violations);
-    let also = if property.and_then(|id| others.shift_remove(id)).is_some() { " also" } else { "" };
+    let others = judgement.violated.iter().filter(|one| Some(one.id) != property);
+    let others: Vec<_> = others.map(|one| (one.id, one.step)).collect();
+    let also = if verdict.is_some() { " also" } else { "" };
     let sentence = |group: &[(&str, usize)]| {
         let titles: Vec<_> = group.iter().map(|(id, _)| instance.property_title(id)).collect();
         let place = if group[0].1 == steps { "The last state".to_owned() } else { format!("Step {}", group[0].1) };
         format!("{place}{also} violates {}.", titles.join(", "))
     };
     if !others.is_empty() {
-        text +=
-            &paragraph(&Vec::from_iter(others).chunk_by(|a, b| a.1 == b.1).map(sentence).collect::<Vec<_>>().join(" "));
+        text += &paragraph(&others.chunk_by(|a, b| a.1 == b.1).map(sentence).collect::<Vec<_>>().join(" "));
     }
-    if let Some(timeline) = &timeline
-        && let Some(violation) = verdict.or_else(|| timeline.violation(steps, property))
+    if let Some(violation) = verdict.or_else(|| timeline.violation(steps, property))
         && (timeline.has_pictures() || violation.harm.is_some())
     {
         let harm = timeline.explain(steps, violation);
+        let mistake = judgement.blame.as_ref().map(|blame| &blame.mistake);
         text.extend(
             mistake.and_then(|mistake| mistake.name.as_ref()).map(|name| paragraph(&format!("Cause: {name}."))),
         );
@@ -102,20 +99,15 @@ pub(crate) fn text(
         }
         text += &paragraph(&harm);
     }
+    if judgement.violated.is_empty() {
+        text += &paragraph(&judgement.verdict_from(steps));
+    }
+    text.extend(judgement.caveats_at(steps).iter().map(|caveat| paragraph(caveat)));
     Ok(text)
 }
 
 pub(crate) fn counted(steps: impl std::fmt::Display) -> String {
     fencepost_fixtures::program::counted(steps, "step", "steps")
-}
-
-/// The id of each property that the path violates, with the first step that does.
-pub(crate) fn first_violations(timeline: &Timeline) -> IndexMap<&'static str, usize> {
-    let mut first = IndexMap::new();
-    for violation in timeline.frames.iter().flat_map(|frame| &frame.violations) {
-        first.entry(violation.id).or_insert(violation.since);
-    }
-    first
 }
 
 fn with_changes(timeline: &Timeline, step: usize) -> String {

@@ -157,6 +157,16 @@ impl Overrides {
         keys.chain(self.unconditional.then(|| "--unconditional".to_owned()))
     }
 
+    /// The flags that change a configuration, as the arguments of a child process.
+    pub(crate) fn flags(&self) -> Vec<String> {
+        let mut flags = Vec::new();
+        for (flag, pairs) in [("--set", &self.set), ("--rule", &self.rule)] {
+            flags.extend(pairs.iter().map(|(key, value)| format!("{flag}={key}={value}")));
+        }
+        flags.extend(self.unconditional.then(|| "--unconditional".to_owned()));
+        flags
+    }
+
     /// An argument with these flags, as another command takes them.
     pub(crate) fn after(&self, argument: &str) -> String {
         let mut words = vec![quoted(argument)];

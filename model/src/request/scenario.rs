@@ -12,6 +12,7 @@ use super::own_steps::OwnSteps;
 use super::selection::{self, Search, Selection};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::check::own::OwnCheck;
+use crate::check::path::judge;
 use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::PlainRun;
@@ -203,7 +204,7 @@ impl Scenario {
     /// The page of steps without a violation.
     pub(crate) fn plain_run(&self) -> PlainRun {
         let untitled = self.story.as_ref().map(|story| format!("A story of {}", story.protocol));
-        let results = [scenario::results(self.instance.as_ref(), &self.path), self.all_notes()].concat();
+        let results = [self.results(), self.all_notes()].concat();
         PlainRun::new(
             &self.instance,
             self.path.clone(),
@@ -211,6 +212,10 @@ impl Scenario {
             self.headings.clone(),
             results,
         )
+    }
+
+    fn results(&self) -> Vec<String> {
+        judge(self.instance.as_ref(), &self.path, None).map_or_default(|judgement| judgement.sentences())
     }
 
     fn all_notes(&self) -> Vec<String> {
@@ -221,8 +226,7 @@ impl Scenario {
     pub(crate) fn lacks(&self, violates: Option<&str>) -> Option<String> {
         let instance = self.instance.as_ref();
         let id = instance.properties()[instance.find_property(violates?).ok()?].id;
-        let results =
-            || [scenario::results(instance, &self.path), Vec::from_iter(self.problem.clone())].concat().join("\n");
+        let results = || [self.results(), Vec::from_iter(self.problem.clone())].concat().join("\n");
         (self.property != Some(id))
             .then(|| format!("these steps do not violate {}\n{}", instance.property_title(id), results()))
     }

@@ -1,98 +1,8 @@
-// Filters the index, and steps through a counterexample. Without this script, the pages show all rows and all states.
+// Steps through a counterexample. Without this script, a page shows all states.
 "use strict";
 
 /** @type {(selector: string, root?: ParentNode) => HTMLElement[]} */
 const all = (selector, root = document) => Array.from(root.querySelectorAll(selector));
-
-/**
- * True if a word is a release that the row has. A patch release that the filter lacks stands for its minor version.
- * @param {string} word
- * @param {HTMLElement} row
- * @param {string[]} known The filter's releases.
- */
-function hasRelease(word, row, known) {
-  const minor = /^(\d+\.\d+)(\.\d+)?$/.exec(word)?.[1];
-  const own = row.dataset.release?.split(" ") ?? [];
-  return known.includes(word) ? own.includes(word) : own.some((release) => release.startsWith(`${minor}.`));
-}
-
-/**
- * The form in which names and titles are compared. `index.rs` has the same rule.
- * @param {string} name
- */
-const nameKey = (name) => name.toLowerCase().replace(/[^\p{Alphabetic}\p{N}]/gu, "");
-
-/**
- * The part of a typed word that a row must have. "Divergence" then finds "diverges", and the name of a Java exception finds
- * its error code and its plain words.
- * @param {string} word In lower case.
- */
-function stem(word) {
-  const exception = /(\w{4,})exception\W*$/.exec(word);
-  if (exception) return exception[1];
-  return /^(\p{Alphabetic}{5,}?)(ences?|ions?|ing|e[sd]?|s)?$/u.exec(word)?.[1] ?? word;
-}
-
-/** @param {HTMLFormElement} form */
-function enableFilters(form) {
-  const rows = all("tbody tr").map((row) => ({
-    row,
-    home: /** @type {HTMLElement} */ (row.parentElement),
-    text: `${row.dataset.words} ${row.textContent}`.toLowerCase(),
-    letters: nameKey(`${row.dataset.words} ${row.textContent}`),
-    ranks: new Map(row.dataset.names?.split(" ").filter(Boolean).map((name) => [name.split(":")[0], Number(name.split(":")[1])])),
-  }));
-  const releases = all("[name=release] option").map((option) => option.textContent ?? "");
-  const filter = () => {
-    const { search: typed, ...choices } = Object.fromEntries(new FormData(form));
-    // A ticket's address stands for its id.
-    const search = String(typed).replace(/https?:\/\/\S*?\b((?:KAFKA|KIP)-\d+)\S*/gi, "$1");
-    const key = nameKey(search);
-    // An id can have any separator, but "Kafka 3.9" is a release.
-    const query = search.toLowerCase().replace(/\b(kip|kafka|pr)[-_ ]*(\d+)(?![.\d])/g, "$1-$2");
-    const words = query.split(/\s+/).filter(Boolean);
-    for (const { row, home, text, letters, ranks } of rows) {
-      /** @type {(word: string) => boolean} */
-      const has = (word) => (/exception\W*$/.test(word) ? letters : text).includes(stem(word)) || hasRelease(word, row, releases);
-      const chosen = Object.entries(choices).every(([name, value]) => !value || row.dataset[name]?.split(" ").includes(String(value)));
-      row.hidden = !chosen || !(ranks.has(key) || words.every(has));
-      home.append(row);
-    }
-    const shown = rows.filter(({ row }) => !row.hidden);
-    const named = shown.filter(({ ranks }) => ranks.has(key)).sort((a, b) => Number(a.ranks.get(key)) - Number(b.ranks.get(key)));
-    all("#named tbody")[0].append(...named.map(({ row }) => row));
-    all("#named")[0].hidden = named.length === 0;
-    for (const overview of all(".overview")) overview.hidden = shown.length < rows.length;
-    const runs = all("#plain p, .subject");
-    for (const run of runs) {
-      const isFound = nameKey(all("h2 :is(a, span), a", run)[0].textContent ?? "") === key || words.every((word) => run.textContent?.toLowerCase().includes(word));
-      run.hidden = !isFound || Object.values(choices).some(Boolean);
-    }
-    for (const section of all("#plain")) section.hidden = all("p", section).every((run) => run.hidden);
-    const isSearch = words.length > 0 || shown.every(({ row }) => row.closest("[data-folded]"));
-    for (const group of all(".group")) {
-      const count = all("tbody tr:not([hidden])", group).length;
-      group.hidden = count === 0;
-      all(".count", group)[0].textContent = String(count);
-      if ("folded" in group.dataset) group.toggleAttribute("open", isSearch);
-    }
-    all("#count")[0].textContent = `${shown.length + runs.filter((run) => !run.hidden).length} of ${rows.length + runs.length}`;
-  };
-  const fields = /** @type {HTMLInputElement[]} */ (all("[name]", form));
-  const readAddress = () => {
-    for (const field of fields) field.value = new URLSearchParams(location.hash.slice(1)).get(field.name) ?? "";
-    filter();
-  };
-  form.addEventListener("input", () => {
-    history.replaceState(null, "", `#${new URLSearchParams(fields.filter(({ value }) => value).map(({ name, value }) => [name, value]))}`);
-    filter();
-    scrollTo(0, 0);
-  });
-  form.addEventListener("submit", (event) => event.preventDefault());
-  // After "Back", the browser restores the form's values before this event.
-  addEventListener("pageshow", readAddress);
-  addEventListener("hashchange", readAddress);
-}
 
 /**
  * Draws a run's messages. One that takes several steps slants from its sender's step to its receiver's.
@@ -198,8 +108,10 @@ function enableSteps(screen) {
   /** @param {boolean} isLink */
   const show = (isLink) => {
     // The browser has scrolled to a part of the page, such as the details. The address keeps the step.
-    const isAnchor = Boolean(document.getElementById(location.hash.slice(1) || " "));
-    if (isAnchor) history.replaceState(null, "", hash(step, isFixed));
+    const anchor = document.getElementById(location.hash.slice(1) || " ");
+    // A page that is still loading has not scrolled yet.
+    anchor?.scrollIntoView();
+    if (anchor) history.replaceState(null, "", hash(step, isFixed));
     const mistake = readAddress();
     const [run, here] = [runs[Number(isFixed)], hash(step, isFixed)];
     const hasFocus = Boolean(document.activeElement?.closest(".steps"));
@@ -224,7 +136,7 @@ function enableSteps(screen) {
     }
     all(".steps", run)[0].scrollTop = scrolled;
     if (hasFocus) all(".steps a", run)[step].focus({ preventScroll: true });
-    reveal(run, step, isAnchor || !location.hash ? "never" : isLink ? "for both" : "for the step");
+    reveal(run, step, anchor || !location.hash ? "never" : isLink ? "for both" : "for the step");
   };
 
   addEventListener("hashchange", () => show(true));
@@ -259,6 +171,4 @@ function enableSteps(screen) {
   show(true);
 }
 
-const filters = document.forms.namedItem("filters");
-if (filters) enableFilters(filters);
 all("#screen").forEach(enableSteps);

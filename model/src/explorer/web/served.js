@@ -112,6 +112,25 @@ async function stepsOfAddress() {
   return [last, steps[steps.length - 1 - Number(offset)]];
 }
 
+/**
+ * Adds what the server says about the path.
+ * @param {any[]} steps The last step and the selected one.
+ */
+async function withVerdict([last, selected]) {
+  const step = Math.max(0, selected.pathSteps().length - 2);
+  return [last, selected, last.path ? await (await request(`.verdict/${step}${last.path}`)).json() : {}];
+}
+
+/**
+ * @param {Record<string, string | null>} texts By the ids of their elements.
+ * @param {string} path
+ */
+function showVerdict(texts, path) {
+  for (const [id, text] of Object.entries(texts)) document.getElementById(id)?.replaceChildren(text ?? "");
+  document.getElementById("blame")?.toggleAttribute("hidden", !texts.faulty_step);
+  document.getElementById("own-page")?.setAttribute("href", `.page${path}`);
+}
+
 /** @param {any} app Stateright's view model. */
 function enableExplorer(app) {
   const main = /** @type {HTMLElement} */ (document.querySelector("main"));
@@ -122,19 +141,6 @@ function enableExplorer(app) {
     const link = Object.assign(document.createElement("a"), { id: "page", href: `/${back[0]}`, textContent: "Back to the page" });
     document.querySelector(".header-links-container")?.prepend(link, " ");
   }
-  /** @type {(step: any) => string} */
-  stateright.violations = (step) => {
-    const names = step.properties.filter((/** @type {any} */ one) => one.discoveryPath).map((/** @type {any} */ one) => one.name);
-    return names.length > 0 ? `[⚠️ violates ${names.join(", ")}] ` : step.path ? "[no violation] " : "";
-  };
-  /** @type {(step: any) => string} */
-  stateright.verdict = (step) => {
-    /** @type {any[]} */
-    const results = step.pathSteps().flatMap((/** @type {any} */ one) => one.properties);
-    const names = new Set(results.filter((one) => one.discoveryPath).map((one) => one.name));
-    const result = names.size > 0 ? `⚠️ This path violates ${[...names].join(", ")}.` : "This path violates no property.";
-    return step.nextSteps()?.length === 0 ? `${result} The bounds allow no further step.` : result;
-  };
   for (const name of ["getProperty", "getPropertyForState"]) {
     const original = stateright[name];
     stateright[name] = (/** @type {string[]} */ [, title, path, words], /** @type {unknown} */ rest) => ({
@@ -148,7 +154,7 @@ function enableExplorer(app) {
     if (!location.hash) history.replaceState(null, "", `#/steps/${start}`);
     const own = ++latest;
     main.ariaBusy = "true";
-    const found = await stepsOfAddress().catch((problem) => problem);
+    const found = await stepsOfAddress().then(withVerdict).catch((problem) => problem);
     if (own !== latest) return;
     main.ariaBusy = "false";
     if (notified?.kind === "changed") return;
@@ -157,8 +163,11 @@ function enableExplorer(app) {
     if (notified?.kind === "address") notify();
     app.farthestStep(found[0]);
     app.selectedStep(found[1]);
+    showVerdict(found[2], found[0].path);
     // The first view shows the button and the status, unless the list of steps is all that fits.
-    if (own > 1 || innerWidth < 1000) document.querySelector(".is-selected-state")?.scrollIntoView({ block: "nearest" });
+    const [list, selected] = [".path-list", ".is-selected-state"].map((part) => /** @type {HTMLElement} */ (document.querySelector(part)));
+    list.scrollTop = selected.offsetTop - list.clientHeight / 2;
+    if (own > 1 || innerWidth < 1000) selected.scrollIntoView({ block: "nearest" });
   };
 
   let shown = "";
@@ -173,7 +182,7 @@ function enableExplorer(app) {
       if (text === shown) return;
       shown = text;
       const json = JSON.parse(text);
-      const status = { ...new stateright.Status({ ...json, state_count: json.state_count ?? "not counted" }), model: json.model, progress: json.recent_path, isRunning: json.running };
+      const status = { ...new stateright.Status({ ...json, state_count: json.state_count ?? "not counted" }), model: json.model, progress: json.progress_html, isRunning: json.running };
       if (json.unique_state_count === 0) status.stateCount = status.uniqueStateCount = status.maxDepth = "not counted yet";
       app.status(status);
       document.title = json.model;
