@@ -256,6 +256,13 @@ laws:
     budget: 40
     share: 90
     run: python3 .ci/checks/law_causes.py
+  views:
+    guards: The terminal, the pages and the explorer give a path the same verdict, caveat and faulty step, and a review the same rows.
+    needs: [programs]
+    cases: 5
+    budget: 25
+    share: 60
+    run: python3 .ci/checks/law_views.py
   releases:
     guards: A release means the same in the checker, in its traces and in the replayer, and has only its known bugs.
     needs: [programs]

@@ -18,6 +18,7 @@ use fencepost_bugs::{Bug, KafkaRelease, Status};
 pub(crate) use self::index::{Document, SearchIndex};
 pub(crate) use self::terms::{identifiers, key};
 use crate::route::{designs, kafka_bugs_named};
+use crate::story::stories_of;
 
 /// What a search without a result says.
 pub(crate) const NO_MATCH: &str = "You can write its events as a story, and check whether they do harm";
@@ -55,13 +56,17 @@ fn document(bug: &'static Bug) -> Document {
     texts.extend(bug.return_conditions());
     if bug.status == Status::Finding {
         texts.extend([bug.conditions, bug.cause, bug.root_cause, bug.actual, bug.upstream, bug.component]);
+        texts.push(bug.expected);
         texts.extend(bug.workaround.into_iter().chain(bug.introduced_by));
         texts.extend(bug.related.iter().chain(&bug.features));
     }
+    let mut texts: Vec<_> = texts.into_iter().map(str::to_owned).collect();
+    texts.extend(bug.changes.iter().map(|change| format!("{} PR-{}", change.tickets.join(" "), change.pull_request)));
+    texts.extend(stories_of(bug).into_iter().map(|(_, title)| title.to_owned()));
     Document {
         names: bug.other_names().chain([bug.name]).map(str::to_owned).collect(),
         titles: vec![bug.title.to_owned()],
-        texts: texts.into_iter().map(str::to_owned).collect(),
+        texts,
         symptoms: bug.symptoms.clone(),
     }
 }

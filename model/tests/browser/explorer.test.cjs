@@ -95,10 +95,10 @@ for (const name of [...STARTERS, "KIP-279"]) {
         path += `/${index}`;
       }
       await isAt(path);
-      // The command ends at the selected step.
+      // The command has the whole list of steps, whichever is selected.
       await page.keyboard.press("ArrowUp");
-      await isAt(path.slice(0, path.lastIndexOf("/")));
-      [command, steps] = [await page.innerText("#command"), path.split("/").length - 2];
+      await page.locator(".path-list li:nth-last-child(2) .is-selected-state").waitFor();
+      [command, steps] = [await page.innerText("#command"), path.split("/").length - 1];
       await screenshot(page, `command-${model}`);
     });
     assert.match(shell(command), new RegExp(`^${steps} steps of |(fails in|in this run of) ${steps} steps:`));

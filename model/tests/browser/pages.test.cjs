@@ -183,13 +183,14 @@ test("a page opens its own steps in Stateright's explorer", async (t) => {
 
 test("the link to the explorer keeps the step and the fix, and the panel judges that path", async (t) => {
   const { url } = await explore(t);
-  for (const [hash, design, verdict] of [["8", "kafka-4.2", /violates owner-commit/], ["7", "kafka-4.2", /./], ["8-fixed", "rule.", /violates no property/]]) {
+  for (const [hash, design, verdict] of [["8", "kafka-4.2", /^Step \d violates owner-commit/], ["2", "kafka-4.2", /^There is no violation up to step 2. Step \d violates/], ["8-fixed", "rule.", /violates no property/]]) {
     await withPage(`${url}kip-1251.html#step-${hash}`, async (page) => {
       await page.getByRole("link", { name: "Stateright's explorer" }).click();
       await page.locator("#verdict", { hasText: verdict }).waitFor();
       const command = await page.innerText("#command");
       assert(command.includes(design), command);
-      assert.equal(command.split(" ").at(-1).split("/").length - 1, parseInt(hash));
+      assert.equal(command.split(" ").at(-1).split("/").length - 1, 8);
+      assert.equal(await page.locator(".path-list li:has(.is-selected-state) ~ li").count(), 8 - parseInt(hash));
     });
   }
 });
@@ -209,6 +210,54 @@ test("the index finds a bug by what its users see", async () => {
       await page.fill("[name=search]", words);
       assert(await page.locator(`tr[data-name="${name}"]`).isVisible(), words);
     }
+  });
+});
+
+test("the index ranks as `findings` does, and reads a release in any spelling", async () => {
+  await withPage(`${GALLERY}index.html`, async (page) => {
+    const shown = async (words) => {
+      await page.fill("[name=search]", words);
+      const rows = await page.locator(".bugs tbody tr:not([hidden])").evaluateAll((all) => all.map((row) => row.dataset.foundAs));
+      return rows.filter((name) => !name.startsWith("row:"));
+    };
+    const listed = new Set(await shown(""));
+    for (const words of [
+      "org.apache.kafka.common.errors.UnknownServerException: The server experienced an unexpected error when processing the request.",
+      "Error building remote log auxiliary state for t-0",
+      "Cannot increment the log start offset to 77 of partition pay-3 since it is larger",
+      "FencedLeaderEpochException",
+      "unclean.leader.election.enable=true",
+      "kafka_controller_kafkacontroller_offlinepartitionscount > 0",
+      "Fast leader fail over can lead to log divergence between leader and follower",
+      "deleted keys tombst",
+      "see pull/24992 and KIP 966",
+    ]) {
+      const text = execFileSync(process.env.FENCEPOST_MODEL, ["findings", words, "--format", "full"], { encoding: "utf8" });
+      const names = [...text.matchAll(/^(\w[^:\n]*): /gm)].map((match) => match[1]).filter((name) => listed.has(name));
+      assert(names.length > 0, words);
+      assert.deepEqual(await shown(words), names, words);
+    }
+    for (const [plain, ...others] of [["4.3.1", "Kafka 4.3.1", "kafka-4.3.1"], ["3.9.0", "v3.9", "Apache Kafka 3.9"]]) {
+      const expected = await shown(plain);
+      assert(expected.length > 20 && expected.length < listed.size);
+      for (const words of others) assert.deepEqual(await shown(words), expected, words);
+    }
+    const searched = await shown("3.5.1");
+    assert.deepEqual(await shown("KAFKA-21893"), []);
+    assert.match(await page.locator("#no-match:visible").innerText(), /stories/);
+    await page.goto("about:blank").then(() => page.goto(`${GALLERY}index.html#release=3.5.1`));
+    assert.equal(await page.inputValue("[name=release]"), "3.5.1");
+    assert.deepEqual(await shown(""), searched);
+  });
+});
+
+test("a page opens at its details, and warns of a fix that was withdrawn", async () => {
+  await withPage(`${GALLERY}deleted-replica-elected.html#details`, async (page) => {
+    assert((await page.locator("#details").boundingBox()).y < 300);
+    assert(await page.isHidden("#fix-warning"));
+    await page.click("#with-fix");
+    assert.match(await page.locator("#fix-warning:visible").innerText(), /withdrawn/);
+    await screenshot(page, "withdrawn-fix");
   });
 });
 

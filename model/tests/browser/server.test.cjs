@@ -49,7 +49,7 @@ test("the address: a wrong path gives a message and the way back, in a new tab a
     }
     for (const name of ["kafka-6361", "KIP-279", "kip279/"]) {
       await page.goto(`${url}explore/${name}#/steps/0/0/2?offset=1`);
-      await isAt(page, "0/0");
+      await isAt(page, "0/0/2");
       assert.equal(page.url(), `${explorer}#/steps/0/0/2?offset=1`);
     }
     await page.goto(`${url}explore/lost-akc/`);
@@ -107,6 +107,44 @@ test("the address: an open tab notices a stopped server and an edited question",
   }, FAILED_REQUESTS), FAILED_REQUESTS);
 });
 
+test("the address: a printed link keeps its question after an edit and a restart", async (t) => {
+  const question = "configuration: fencing/4.4/two-members-one-target\nrules: {commit_check: strict}\n";
+  const file = `${questions(t, { "q.yaml": question })}/q.yaml`;
+  const first = await explore(t, "--config", file, "--violates", "owner-commit-accepted");
+  const texts = async (page) => {
+    await page.locator("#verdict", { hasText: "violates owner-commit-accepted" }).waitFor();
+    return Promise.all(["#verdict", "#faulty_step", "#command"].map((part) => page.innerText(part)));
+  };
+  let before;
+  await withPage(first.url, async (page) => {
+    before = await texts(page);
+    await progress(page, /^FAIL /);
+    assert.equal(await page.locator("#superseded").count(), 0);
+    const shown = spawnSync("sh", ["-c", before[2].replace(/^\S+/, process.env.FENCEPOST_MODEL)], { encoding: "utf8" }).stdout;
+    assert(shown.includes(before[1]), shown);
+    await screenshot(page, "explorer-of-a-file");
+    await page.getByRole("link", { name: "This path on one page" }).click();
+    assert.equal(await page.innerText("#why a"), before[1]);
+  }, FAILED_REQUESTS);
+  await stop(first.server);
+  fs.writeFileSync(file, `${question}set: {commits: 2}`);
+  await explore(t, "--config", file, "--address", new URL(first.url).host);
+  await withPage(first.url, async (page) => {
+    assert.deepEqual(await texts(page), before);
+    await screenshot(page, "explorer-superseded");
+    await page.getByRole("link", { name: "Open the current question" }).click();
+    await page.locator("#command", { hasText: "commits=2" }).waitFor();
+  }, FAILED_REQUESTS);
+});
+
+test("the address: a path beyond a property's condition says what was not checked", async (t) => {
+  const question = "replication/4.4/general:writes=1,0:fences=1:fenced=A:unclean=1:shrinks=1";
+  await withPage((await explore(t, question, "--path", "0/0/0/0/0/3/5/5")).url, async (page) => {
+    await page.locator("#caveats", { hasText: /^Not checked after an unclean election.*no-acked-record-lost/ }).waitFor();
+    await screenshot(page, "explorer-caveat");
+  });
+});
+
 test("the address: it names its configuration, which any server opens", async (t) => {
   const first = await explore(t, LATE_COMMIT, "--set", "members=3");
   const route = new URL((await fetch(first.url)).url).pathname;
@@ -121,7 +159,7 @@ test("the address: it names its configuration, which any server opens", async (t
 test("the search: a rule that takes no effect earns no pass", async (t) => {
   await withPage((await explore(t, "replication/4.4/fast-fail-over", "--rule", "KIP-903=undone")).url, async (page) => {
     await page.click("#run");
-    await progress(page, /^Done in .* took no effect/);
+    await progress(page, /^ERROR .*KIP-903.* took no effect/);
     assert.doesNotMatch(await page.textContent("#others"), /Safety holds/);
     assert.match(await page.title(), /--rule KIP-903=undone/);
   });
@@ -193,6 +231,8 @@ test("the explorer opens with its button in view, and says what the last step ha
     await page.goto(new URL("/explore/kip-320/", url).href);
     await page.locator("svg .offending").first().waitFor();
     assert(await isInView(page.locator("#run")));
+    assert(await isInView(page.locator("h2:text('Next Action')")));
+    await screenshot(page, "explorer-long-path");
     assert.match(await page.locator("#page").getAttribute("href"), /^\/kip-320\.html$/);
   });
 });
@@ -204,7 +244,7 @@ test("the search: its counterexamples are those of check, and the other properti
   assert(violations.length > 0);
   await withPage((await explore(t, configuration)).url, async (page) => {
     await page.click("#run");
-    await progress(page, /^Done in .* Checked all [\d,]+ states/);
+    await progress(page, /^PASS .* Checked all [\d,]+ states/);
     const links = page.locator("h3:text-is('Global') + ul a");
     const paths = await links.evaluateAll((all) => all.map((link) => link.hash.replace("#/steps/", "")));
     assert.deepEqual(paths.sort(), violations.map((violation) => violation.path).sort());
@@ -233,7 +273,7 @@ test("the search: it shows progress, outlives other tabs and stops on request", 
     assert(await page.isDisabled("#run"));
     await screenshot(page, "explorer-searching");
     await page.click("#stop");
-    await progress(page, /^You stopped the search .* undecided/);
+    await progress(page, /^ERROR You stopped the search .* undecided/);
     assert(await page.isHidden("#others"));
     assert(await page.isEnabled("#run"));
   });

@@ -8,6 +8,7 @@ use fencepost_bugs::Bug;
 
 use crate::answers::with_files;
 use crate::program::Folder;
+use crate::questions::expect;
 
 struct Server(Child, String);
 
@@ -95,6 +96,37 @@ fn a_name_or_a_title_leads_to_its_page_and_to_its_explorer() {
     {
         let response = server.get(route);
         assert!(response.starts_with("HTTP/1.0 404") && response.contains(words), "{route}");
+    }
+}
+
+#[test]
+fn a_mistyped_configuration_gets_the_error_of_the_commands() {
+    let response = Server::start(&Folder::new(), "").get("explore/replication/kafka-4.4/starter-2:crashs=1/");
+    assert!(response.starts_with("HTTP/1.0 404") && response.contains("did you mean crashes?"), "{response}");
+}
+
+#[test]
+fn the_explorer_of_a_story_has_the_result_of_its_check() {
+    // Other runs within the story's bounds violate properties.
+    let story = "configuration: replication/1.1\nsteps: [{produce: A}, {fence: B}, {unfence: B}]";
+    let folder = with_files(&[("a.yaml", story)]);
+    expect(&folder, "check a.yaml --json r.json", 0, &[]);
+    let conclusion = folder.report()["questions"][0]["conclusion"][0].as_str().expect("a sentence").to_owned();
+    let server = Server::start(&folder, "a.yaml");
+    assert!(server.send("POST", ".runtocompletion", "").contains(&format!("PASS  {conclusion}")), "{conclusion}");
+}
+
+#[test]
+fn the_spelling_of_a_files_path_changes_no_address() {
+    let folder = with_files(&[("a.yaml", "configuration: fencing/4.4/two-members-one-target")]);
+    let pages = |spelling: &str| {
+        expect(&folder, &format!("gallery --out pages {spelling}"), 0, &[]);
+        let files = std::fs::read_dir(folder.0.path().join("pages")).expect("the gallery");
+        files.map(|file| file.expect("a file").file_name()).collect::<std::collections::BTreeSet<_>>()
+    };
+    let plain = pages("a.yaml");
+    for spelling in ["./a.yaml", "pages/../a.yaml", &folder.0.path().join("a.yaml").display().to_string()] {
+        assert_eq!(pages(spelling), plain, "{spelling}");
     }
 }
 

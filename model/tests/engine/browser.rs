@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::Arc;
 
 use fencepost_engine::limits::{Limits, Silent};
-use fencepost_model::testing::{listen, page};
+use fencepost_model::testing::listen;
 
 const CHROMIUM: &str = "chromium";
 
@@ -40,7 +40,7 @@ fn the_page_opens_at_the_last_state_with_the_violated_property_and_the_diagram()
     let path = instance.shortest(0, &Limits::default(), &Silent).path.expect("two holders");
     let address = listen("127.0.0.1:0").expect("a free port").1;
     std::thread::spawn(move || instance.serve(address));
-    let dom = opened(&page(address, &path));
+    let dom = opened(&format!("http://{address}/#/steps/{path}"));
     // The page shows the violation, the last state, the steps, the diagram and the properties.
     assert!(dom.contains("VIOLATES T1 \"one client at most holds the ticket\""), "{dom}");
     assert!(dom.contains("client 2: Holding"), "{dom}");

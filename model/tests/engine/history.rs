@@ -188,5 +188,10 @@ fn findings_knows_the_ids_that_show_knows() {
         let shown = expect(&folder, &format!("show '{id}'"), 0, &[]);
         assert!(expect(&folder, &format!("findings '{id}'"), 0, &[]).contains(&shown), "{id}");
     }
-    expect(&folder, "findings KAFKA-99999", 2, &[]);
+    let unknown = expect(&folder, "findings https://issues.apache.org/jira/browse/KAFKA-21893", 2, &["stories.md"]);
+    assert!(!unknown.contains("did you mean"), "{unknown}");
+    assert_eq!(
+        expect(&folder, "findings Apache Kafka 4.3.1", 0, &[]),
+        expect(&folder, "findings --release 4.3.1", 0, &[])
+    );
 }

@@ -60,8 +60,9 @@ pub(crate) fn assert_pages_agree(folder: &Folder) -> BTreeSet<String> {
     texts.extend(list(&report, "differences").iter().map(|difference| &difference["summary"]));
     let entries: Vec<_> = ["verdicts", "fixed", "costs"].into_iter().flat_map(|key| list(&report, key)).collect();
     texts.extend(entries.iter().flat_map(|entry| [&entry["title"], &entry["harm"]]));
+    let with_backticks = index.replace("<code>", "`").replace("</code>", "`");
     for text in texts.into_iter().filter_map(Value::as_str) {
-        assert!(index.contains(text), "the index lacks `{text}`");
+        assert!(with_backticks.contains(text), "the index lacks `{text}`");
     }
     let pages: Vec<_> = entry_links(&index).into_iter().map(|link| page(folder, link)).collect();
     let is_left_alone = |entry: &Value| {

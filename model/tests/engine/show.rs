@@ -73,5 +73,5 @@ fn a_used_address_is_an_error_and_port_zero_picks_a_free_port() {
     assert!(matches!(listen("nowhere"), Err(ServeError::Address { .. })));
     let free = listen("127.0.0.1:0").expect("a free port").1;
     assert_ne!(free.port(), 0);
-    assert_eq!(page(free, &Indices(vec![0, 2, 1])), format!("http://{free}/#/steps/0/2/1"));
+    assert_eq!(page(free, "a/b#c", &Indices(vec![0, 2, 1])), format!("http://{free}/explore/a/b%23c/#/steps/0/2/1"));
 }

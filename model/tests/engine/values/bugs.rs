@@ -116,12 +116,42 @@ fn a_pasted_line_finds_its_finding() {
         ("UNKNOWN_SERVER_ERROR", "early-upgrade"),
         ("kafka_controller_kafkacontroller_offlinepartitionscount > 0", "minimum-change-strands-partition"),
         ("kafka-12759", "static-subscription"),
+        ("https://issues.apache.org/jira/browse/KAFKA-21410?focusedId=1", "stale-abort-entry"),
+        ("https://github.com/apache/kafka/pull/24992", "elr-on-strands-partition"),
+        ("org.apache.kafka.common.errors.StaleMemberEpochException: The member epoch is stale.", "KIP-1251"),
+        ("ILLEGAL_GENERATION", "KIP-1251"),
+        ("leader epoch checkpoint corrupted", "limit-the-broker-trusts-a-damaged-leader"),
+        ("Tombstones can survive forever", "KAFKA-8522"),
     ] {
         let names: Vec<_> = search(line).iter().map(|found| found.bug.name).collect();
         assert!(names.contains(&expected) && names.len() <= 6, "{line}: {names:?}");
     }
     for line in ["java.lang.OutOfMemoryError: Java heap space", "Connection to node 1 could not be established", " "] {
         assert!(search(line).is_empty(), "{line}");
+    }
+}
+
+#[test]
+fn each_way_to_paste_an_error_or_a_setting_finds_the_same_bugs() {
+    let names = |text: &str| search(text).iter().map(|found| found.bug.name).collect::<std::collections::BTreeSet<_>>();
+    for (expected, spellings) in [
+        (
+            "KIP-320",
+            ["FENCED_LEADER_EPOCH", "FencedLeaderEpochException", "o.a.k.c.e.FencedLeaderEpochException: stale"],
+        ),
+        (
+            "lost-ack",
+            [
+                "unclean.leader.election.enable",
+                "unclean.leader.election.enable=true",
+                "UNCLEAN_LEADER_ELECTION_ENABLE: 1",
+            ],
+        ),
+    ] {
+        assert!(names(spellings[0]).contains(expected), "{expected}");
+        for spelling in spellings {
+            assert_eq!(names(spelling), names(spellings[0]), "{spelling}");
+        }
     }
 }
 
