@@ -69,10 +69,19 @@ fn terms_of(text: &str) -> Vec<String> {
     ids.chain(identifiers.map(|key| format!("@{key}"))).chain(terms::words(text)).collect()
 }
 
+/// Each exception with the words before "Exception". A title that says "log truncation" is about `LogTruncationException`.
+fn exceptions(documents: &[Document]) -> BTreeMap<&str, Vec<String>> {
+    let texts = documents.iter().flat_map(|document| &document.texts).filter(|text| text.contains("Exception"));
+    let names = texts.flat_map(|text| terms::identifiers(text));
+    let spelled = names.filter_map(|name| Some((name, terms::words(name.strip_suffix("Exception")?))));
+    spelled.filter(|(_, words)| words.len() > 1).collect()
+}
+
 impl SearchIndex {
     pub(crate) fn new(documents: &[Document]) -> Self {
         let mut postings = BTreeMap::<_, Vec<_>>::new();
         let mut symptoms = Vec::new();
+        let exceptions = exceptions(documents);
         for (number, document) in documents.iter().enumerate() {
             let mut own = IndexSet::new();
             for heading in document.names.iter().chain(&document.titles) {
@@ -80,7 +89,13 @@ impl SearchIndex {
                     own.insert(format!("^{term}"));
                     own.insert(term);
                 }
-                own.extend(terms::pairs(&terms::words(heading)));
+                let words = terms::words(heading);
+                for (name, spelled) in &exceptions {
+                    if words.windows(spelled.len()).any(|run| run == spelled) {
+                        own.extend(terms_of(name));
+                    }
+                }
+                own.extend(terms::pairs(&words));
             }
             own.extend(document.texts.iter().flat_map(|text| terms_of(text)));
             for text in &document.symptoms {

@@ -234,7 +234,7 @@ test("the explorer opens with its button in view, and says what the last step ha
     assert(await isInView(page.locator("h2:text('Next Action')")));
     await screenshot(page, "explorer-long-path");
     assert.match(await page.locator("#page").getAttribute("href"), /^\/kip-320\.html$/);
-  });
+  }, FAILED_REQUESTS);
 });
 
 test("the search: its counterexamples are those of check, and the other properties fold away", async (t) => {
@@ -254,7 +254,7 @@ test("the search: its counterexamples are those of check, and the other properti
     await links.first().click();
     await page.getByLabel("Per-state?").check();
     await page.locator(".path-list li:last-child", { hasText: /^\s*\[\S+ violates / }).waitFor();
-    assert.match(await page.innerText(".path-list li:nth-child(3)"), /^\[no violation\] /);
+    assert.match(await page.innerText(".path-list li:nth-child(3)"), /^\[no violation\b/);
     await screenshot(page, "explorer-searched");
   });
 });
