@@ -24,6 +24,7 @@ use crate::request::selection::modelled;
 use crate::route::{Proposal, bugs_named};
 use crate::terminal::{print, warn};
 
+const ANNOTATIONS: &str = "annotations.txt";
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
 
 #[derive(Debug, Args)]
@@ -89,7 +90,7 @@ impl Arguments {
         files.extend(own.reviews.iter().map(|page| (format!("{}.html", page.slug), pages.review(page))));
         let count = counted(files.len(), "page", "pages");
         if self.annotations {
-            files.push(("annotations.txt".to_owned(), annotations(&own.subjects)));
+            files.push((ANNOTATIONS.to_owned(), annotations(&own.subjects)));
         }
         let mut folder = OutputFolder::open(&self.out)?;
         let written = self.write(&mut folder, &files);
@@ -185,7 +186,7 @@ impl Arguments {
             let change = folder.write(&self.out.join(name), text)?;
             change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
         }
-        for edited in folder.remove_untouched()? {
+        for edited in folder.remove_untouched(is_page)? {
             warn(&format!("{} is no longer part of the gallery, but was kept because it was edited", edited.display()));
         }
         Ok(())
@@ -198,4 +199,9 @@ impl Arguments {
         }
         Err(io::Error::other("the directory is not empty and is not a gallery; choose another with --out"))
     }
+}
+
+/// True for the kinds of file that a gallery has. The manifest of an earlier release can also list a hunt's tests.
+fn is_page(name: &Path) -> bool {
+    name.extension().is_some_and(|extension| extension == "html") || name == Path::new(ANNOTATIONS)
 }

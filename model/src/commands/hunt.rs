@@ -13,7 +13,7 @@ use fencepost_registry::Registry;
 use fencepost_registry::baseline::{Program, SERVING_FLAG, serve};
 use fencepost_registry::config::key_and_value;
 use fencepost_run::ledger::Conclusion;
-use fencepost_run::{OutputFolder, Outputs};
+use fencepost_run::{Outputs, TestFolder};
 
 use crate::error::CliError;
 use crate::hunt::json::HuntVerdict;
@@ -140,9 +140,9 @@ struct Finished<'a> {
     outcomes: Vec<HuntResult>,
     deadline: Option<Instant>,
     /// The folder of `--save`.
-    folder: Option<OutputFolder<'a>>,
+    folder: Option<TestFolder<'a>>,
     /// That of `--export`.
-    traces: Option<OutputFolder<'a>>,
+    traces: Option<TestFolder<'a>>,
     /// The first failed write to standard output. The reports still get the results.
     print_error: Option<CliError>,
 }
@@ -186,8 +186,8 @@ impl Arguments {
         let Finished { mut outcomes, deadline, folder, traces, print_error } =
             finished.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
         let mut saved = folder.map_or(Ok(()), |folder| self.save_files(&mut outcomes, folder, deadline, registry));
-        if let Some((folder, root)) = traces.zip(self.export.as_deref()) {
-            saved = saved.and(exporting::export(&outcomes, folder, root));
+        if let Some(folder) = traces {
+            saved = saved.and(exporting::export(&outcomes, folder));
         }
         reports.publish(&report::result(&outcomes), print_error.or(saved.err()), || Rendered {
             json: Report::of_hunts(&outcomes),
@@ -227,8 +227,8 @@ impl Arguments {
         for task in &tasks {
             self.prepare(task, None, registry)?;
         }
-        let folder = self.save.as_deref().map(OutputFolder::open).transpose()?;
-        let traces = self.export.as_deref().map(OutputFolder::open).transpose()?;
+        let folder = self.save.as_deref().map(TestFolder::open).transpose()?;
+        let traces = self.export.as_deref().map(TestFolder::open).transpose()?;
         let deadlines = self.deadlines(start, &tasks);
         let mut finished =
             Finished { outcomes: Vec::new(), deadline: deadlines.run, folder, traces, print_error: None };
@@ -271,13 +271,12 @@ impl Arguments {
     fn save_files(
         &self,
         outcomes: &mut [HuntResult],
-        folder: OutputFolder<'_>,
+        folder: TestFolder<'_>,
         deadline: Option<Instant>,
         registry: &Registry,
     ) -> Result<(), CliError> {
-        let root = self.save.as_deref().expect("--save has opened the folder");
         let checker = Checker::new(registry, threads(self.threads), self.limits(deadline));
-        let cuts = save(outcomes, folder, root, &checker, self.only_failing)?;
+        let cuts = save(outcomes, folder, &checker, self.only_failing)?;
         for (outcome, cut) in outcomes.iter_mut().zip(cuts) {
             // Without an effort, the time limit is the hunt's normal end.
             if let Some(cut) = cut

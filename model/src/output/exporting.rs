@@ -3,15 +3,13 @@
 //! Each has the steps of an added harm, with the baseline's responses. So the baseline passes it, and it needs no rule that
 //! a released replayer lacks. It is written only if the changed design responds otherwise.
 
-use std::path::Path;
-
 use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::{Aim, Goal};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::{Document, reader};
 use fencepost_registry::ModelInstance;
 use fencepost_registry::baseline::Unpatched;
-use fencepost_run::OutputFolder;
+use fencepost_run::TestFolder;
 
 use crate::error::CliError;
 use crate::hunt::HuntResult;
@@ -28,22 +26,17 @@ struct Harm<'a> {
     path: &'a Indices,
 }
 
-/// Several hunts can find the same harm, so each then has a numbered folder.
-pub(crate) fn export(outcomes: &[HuntResult], mut folder: OutputFolder<'_>, root: &Path) -> Result<(), CliError> {
-    for (number, outcome) in (1..).zip(outcomes) {
-        let root = if outcomes.len() > 1 { root.join(u32::to_string(&number)) } else { root.to_owned() };
-        for harm in added(outcome) {
-            match harm.trace() {
-                Ok(text) => {
-                    let file = root.join(format!("{}.yaml", harm.name));
-                    folder.write(&file, &text)?;
-                    print(format!("Exported {}\n", printable(&file.display().to_string())))?;
-                }
-                Err(why) => print(format!("Not exported: {}, because {why}\n", harm.name))?,
+pub(crate) fn export(outcomes: &[HuntResult], folder: TestFolder<'_>) -> Result<(), CliError> {
+    for harm in outcomes.iter().flat_map(added) {
+        match harm.trace() {
+            Ok(trace) => {
+                let file = folder.save_trace(&harm.name, &trace)?;
+                print(format!("Exported {}\n", printable(&file.display().to_string())))?;
             }
+            Err(why) => print(format!("Not exported: {}, because {why}\n", harm.name))?,
         }
     }
-    Ok(folder.save_manifest()?)
+    Ok(())
 }
 
 fn added(outcome: &HuntResult) -> Vec<Harm<'_>> {
@@ -76,7 +69,7 @@ fn added(outcome: &HuntResult) -> Vec<Harm<'_>> {
 
 impl Harm<'_> {
     /// The error completes "not exported, because".
-    fn trace(&self) -> Result<String, String> {
+    fn trace(&self) -> Result<Document, String> {
         // A property can judge a request that is still in flight, so both sides go on until they are at rest.
         let path = self.changed.settled(&self.changed.script(self.path));
         let repetition = self.baseline.settled(&self.changed.script(&path));
@@ -92,7 +85,7 @@ impl Harm<'_> {
         if self.passes(&trace, &path)? {
             return Err("the change alters no response or state that a trace of those steps has".to_owned());
         }
-        trace.to_yaml().map_err(|error| error.message)
+        Ok(trace)
     }
 
     /// True if the changed design gives the trace's responses. `path` has its own run of those steps.

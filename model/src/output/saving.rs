@@ -12,7 +12,7 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_fixtures::program::printable;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
-use fencepost_run::OutputFolder;
+use fencepost_run::TestFolder;
 
 use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};
 use crate::check::outcome::CheckResult;
@@ -25,10 +25,9 @@ use crate::error::CliError;
 use crate::hunt::{self, Entry};
 use crate::matrix::Matrix;
 use crate::question_file;
-use crate::render::file_name::free_name;
 use crate::request::overrides::Overrides;
 use crate::search_choice::Engine;
-use crate::terminal::{print, warn};
+use crate::terminal::print;
 
 /// The limit of each check. Most need a small part of it.
 const MOST_STATES: u64 = 20_000_000;
@@ -37,67 +36,45 @@ const MOST_STATES: u64 = 20_000_000;
 /// below a tenth of its time.
 const STATES_PER_SECOND: f64 = 40_000.0;
 
-/// Several hunts can find the same cause, so each then has a numbered folder.
-///
 /// Returns for each hunt the limit that has kept one of its files from being checked, unless that is the same on every
 /// machine.
 pub(crate) fn save(
     outcomes: &[hunt::HuntResult],
-    mut folder: OutputFolder<'_>,
-    root: &Path,
+    folder: TestFolder<'_>,
     checker: &Checker<'_>,
     only_failing: bool,
 ) -> Result<Vec<Option<StopReason>>, CliError> {
-    let save_hunt = |(index, outcome): (usize, &hunt::HuntResult)| {
-        let root = if outcomes.len() > 1 { root.join((index + 1).to_string()) } else { root.to_owned() };
+    let save_hunt = |outcome: &hunt::HuntResult| {
         let origin = format!("# It was saved by a hunt of {}.", printable(&outcome.label.design));
         let mut first_cut = None;
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "an estimate")]
         checker.states_left.set(if only_failing { (outcome.seconds * STATES_PER_SECOND) as u64 } else { u64::MAX });
         for entry in outcome.entries.iter().filter(|entry| !only_failing || outcome.fails(entry)) {
-            let cut = save_entry((entry, &origin), &mut folder, &root, checker)?;
+            let cut = save_entry(entry, &origin, folder, checker)?;
             first_cut = first_cut.or(cut.filter(|cut| *cut != StopReason::States));
         }
         Ok(first_cut)
     };
-    let cuts = outcomes.iter().enumerate().map(save_hunt).collect();
-    folder.save_manifest()?;
-    cuts
-}
-
-/// The first file for this cause that is free, or that a hunt of the same design has saved. Only such a file has the line
-/// `origin`.
-fn place(root: &Path, entry: &Entry, origin: &str) -> PathBuf {
-    let is_own = |file: &Path| {
-        fencepost_fixtures::program::read_text(file, 1).is_ok_and(|text| text.lines().any(|line| line == origin))
-    };
-    let stem = entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-");
-    free_name(root, &stem, &is_own)
+    outcomes.iter().map(save_hunt).collect()
 }
 
 /// Returns the limit that has cut the file's checks short.
 fn save_entry(
-    (entry, origin): (&Entry, &str),
-    folder: &mut OutputFolder<'_>,
-    root: &Path,
+    entry: &Entry,
+    origin: &str,
+    folder: TestFolder<'_>,
     checker: &Checker<'_>,
 ) -> Result<Option<StopReason>, CliError> {
     if entry.case.is_stall() {
         print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?;
         return Ok(None);
     }
-    let file = place(root, entry, origin);
     let (text, flaw) = checker.file_for(entry, origin)?;
-    let cut = checker.cut.take();
-    if let Some(cut) = cut.filter(|_| file.exists()) {
-        print(format!("Kept {}, because the check of the new file was cut short ({cut})\n", file.display()))?;
-    } else {
-        let change = folder.write(&file, &text)?;
-        change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
-        let caveat = flaw.map_or_default(|flaw| format!(". {flaw}"));
-        print(format!("Saved {}{caveat}\n", file.display()))?;
-    }
-    Ok(cut)
+    let stem = entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-");
+    let file = folder.save(&stem, &text)?;
+    let caveat = flaw.map_or_default(|flaw| format!(". {flaw}"));
+    print(format!("Saved {}{caveat}\n", file.display()))?;
+    Ok(checker.cut.take())
 }
 
 /// Runs a file as `check` does.

@@ -142,20 +142,6 @@ fn a_conflict_marker_is_named() {
 }
 
 #[test]
-fn a_hunt_that_cannot_save_has_red_reports() {
-    // The second hunt's numbered folder is a file.
-    let fill =
-        "cp input.yaml DIR && echo 'configuration: gaps/fixed/general' >DIR/a.yaml && mkdir saved && touch saved/2";
-    let row = Row {
-        command: "hunt DIR --effort 1 --save saved",
-        input: "configuration: fencing/4.2/general\n",
-        exit_code: 2,
-    };
-    let folder = run(&row, ("mine", fill), REPORTS);
-    assert!(!verdicts(&row, &folder).is_empty(), "the reports keep the violations");
-}
-
-#[test]
 fn an_export_is_checked_alike_through_every_door() {
     let folder = Folder::new();
     let shell = |script| assert!(folder.shell(&format!("sh -c \"{script}\"")).status().expect("a shell").success());

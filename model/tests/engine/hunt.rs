@@ -43,8 +43,8 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     assert!(name.contains("/general:targets=1") && name.matches(':').count() <= 2, "{name}");
     let steps = format!("fails in {} steps", found["found"]["fails-in"]);
     expect(&folder, &format!("show {name} --violates {property}"), 0, &[&steps]);
-    expect(&folder, "check --config saved/revoked-at-once.yaml", 1, &[property]);
-    expect(&folder, "gallery --out g --config saved/revoked-at-once.yaml", 0, &[]);
+    expect(&folder, "check --config saved", 1, &[property]);
+    expect(&folder, "gallery --out g --config saved", 0, &[]);
     let mut pages = std::fs::read_dir(folder.0.path().join("g")).expect("a folder").flatten();
     assert!(pages.any(|page| std::fs::read_to_string(page.path()).is_ok_and(|text| text.contains("targets=1"))));
 }

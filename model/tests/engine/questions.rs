@@ -211,3 +211,9 @@ fn a_printed_file_that_a_limit_has_left_incomplete_gets_a_warning() {
     let command = "check compaction/kafka-4.4/reader-and-crash --print-config --state-limit 1000";
     expect(&Folder::new(), command, 0, &["the file does not expect it to fail"]);
 }
+
+/// The path of a saved test in a command's output. Its name ends with a hash.
+pub(crate) fn saved_path<'a>(output: &'a str, start: &str) -> &'a str {
+    let word = output.split_whitespace().find(|word| word.starts_with(start));
+    word.unwrap_or_else(|| panic!("no {start} in {output}")).trim_end_matches('.')
+}

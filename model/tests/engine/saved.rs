@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::Value;
 
 use crate::program::Folder;
-use crate::questions::{expect, read};
+use crate::questions::{expect, read, saved_path};
 
 fn with_file(name: &str, text: &str) -> Folder {
     let folder = Folder::new();
@@ -75,8 +75,10 @@ fn a_printed_file_keeps_kafkas_names_and_adds_no_expectation() {
 
 #[test]
 fn a_saved_file_gets_only_the_other_fixes_that_it_needs() {
-    let (folder, file) = (Folder::new(), "s/replaced-record.yaml");
-    expect(&folder, "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save s", 1, &[]);
+    let folder = Folder::new();
+    let text =
+        expect(&folder, "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save s", 1, &[]);
+    let file = saved_path(&text, "s/replaced-record-");
     let (fix, text) = ("--rule confirmation=end-offset-and-epoch", read(&folder, file));
     assert!(
         text.starts_with(&format!("# This file fails because of replaced-record, and passes with {fix}.")),
@@ -152,24 +154,29 @@ fn a_list_of_bugs_marks_a_file_as_printed_and_is_printed_again_as_comments() {
 #[test]
 fn a_hunt_whose_time_is_over_checks_no_file_and_replaces_none() {
     let folder = Folder::new();
-    expect(&folder, "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save s", 1, &[]);
-    let checked = read(&folder, "s/replaced-record.yaml");
+    let text =
+        expect(&folder, "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save s", 1, &[]);
+    let file = saved_path(&text, "s/replaced-record-");
+    let checked = read(&folder, file);
     assert!(checked.contains("and passes with"), "{checked}");
     // The search cannot spend this effort, so it leaves no time.
     let hunt = "hunt consumer/kafka-4.4 --effort 1000 --time-limit 3 --threads 1 --save s";
-    let text = expect(&folder, hunt, 4, &["Kept s/replaced-record.yaml", "cut short (time limit)"]);
-    assert_eq!(read(&folder, "s/replaced-record.yaml"), checked, "{text}");
+    let text = expect(&folder, hunt, 4, &["cut short (time limit)"]);
+    assert_eq!(read(&folder, file), checked, "{text}");
 }
 
 #[test]
-fn a_hunt_replaces_only_the_files_that_a_hunt_of_its_design_has_saved() {
-    let (folder, mine) = (with_file("replaced-record.yaml", "mine"), "replaced-record.yaml");
-    let hunt = "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save .";
-    expect(&folder, hunt, 1, &["Saved ./replaced-record-2.yaml"]);
-    let first = read(&folder, "replaced-record-2.yaml");
-    expect(&folder, &format!("{hunt} --set auto.offset.reset=earliest"), 0, &["Saved ./replaced-record-3.yaml"]);
-    assert_eq!((read(&folder, mine), read(&folder, "replaced-record-2.yaml")), ("mine".to_owned(), first));
-    expect(&folder, hunt, 1, &["Saved ./replaced-record-2.yaml"]);
+fn a_gallery_keeps_the_tests_that_an_earlier_release_has_listed_in_its_manifest() {
+    let folder = Folder::new();
+    let (root, gallery) = (folder.0.path().join("g"), "gallery --out g KIP-1251");
+    expect(&folder, gallery, 0, &[]);
+    let mut listed = fencepost_run::OutputFolder::open(&root).expect("a folder");
+    for name in ["test.yaml", "old.html"] {
+        listed.write(&root.join(name), "text").expect("written");
+    }
+    listed.save_manifest().expect("written");
+    expect(&folder, gallery, 0, &[]);
+    assert!(root.join("test.yaml").exists() && !root.join("old.html").exists());
 }
 
 #[test]

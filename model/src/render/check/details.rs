@@ -46,7 +46,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str) -> Vec<(&'
     };
     if path.is_some_and(has_trace) {
         // The shell empties the file before `show` reads its input, which can have the property's name too.
-        let file = free_name(Path::new(""), &name.to_lowercase(), &|_| false);
+        let file = free_name(Path::new(""), &name.to_lowercase());
         all.push(("Save it:", format!("{program} show {arguments} --format yaml > {}", file.display())));
     }
     all
