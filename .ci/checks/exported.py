@@ -1,9 +1,11 @@
 """The law of `fencepost-model export BUG`, which `route.py` checks.
 
 The regression test passes on the reference with the fix and fails with the bug, by the two commands that the export
-prints. The counterexample passes, and `--check` accepts both files. Otherwise the export says why it wrote nothing.
+prints. Its third command must play the test, and is `serve` whenever that can. The counterexample passes, and `--check`
+accepts both files. Otherwise the export says why it wrote nothing.
 """
 
+import json
 import re
 import shlex
 import subprocess
@@ -44,6 +46,17 @@ def problems(bin_dir: Path, name: str, *, needs_test: bool) -> Iterator[str]:
             expected += [(shlex.split(command), code) for command in printed]
             if not printed:
                 yield f"export prints no command that {words}"
+        for printed_command in re.findall(r"It tests your own .*:\n +(.*)", done.stdout):
+            program, verb, twin, *flags = shlex.split(printed_command)
+            if verb == "test":
+                expected.append(([program, verb, twin, *flags[:-1], "reference"], 0))
+            if twin.startswith("traces/consumer/"):
+                # `false` fails every play that `serve` starts.
+                totals = json.loads(run(program, "serve", twin, "--format=json", "--", "false").stdout)["totals"]
+                if (totals["failed"] > 0) != (verb == "serve"):
+                    yield f"export suggests `{verb}`; correct `served` in model/data/twins.yaml"
+        if "It tests your own" not in done.stdout:
+            yield "export prints no command that tests the user's code"
         for command, code in expected:
             if (result := run(*command)).returncode != code:
                 yield f"`{shlex.join(command)}` exits with {result.returncode}\n{result.stdout}{result.stderr}"

@@ -5,7 +5,7 @@ version=$(conformance/drivers/newest-kafka)
 folder=conformance/drivers/kafka/target-$version
 kafka=(--step-timeout 60 --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $folder/fencepost-kafka-driver.jar")
 mapfile -t bugs < <(find fixtures/written/compaction/fuzz -name '*.yaml' ! -name '*-repaired.yaml'
-  find fixtures/{written,generated}/replication/tiering -name '*.yaml' -exec grep -lx 'variant: kafka-4.4' {} +)
+  find fixtures/{written,generated}/replication/tiering -name '*.yaml' -exec grep -l '^design: .*variant: kafka-4.4[,}]' {} +)
 fencepost-conformance replay "${kafka[@]}" --hold-against all "${bugs[@]}"
 
 # Few random paths restart a leader while another broker is fenced.

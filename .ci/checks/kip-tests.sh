@@ -18,21 +18,23 @@ expect() {
   fi
 }
 
-# drivers KIP EXAMPLE EDIT: the sed script EDIT plants the bug.
+# drivers KIP BUG EXAMPLE EDIT: the sed script EDIT plants the bug.
 drivers() {
   fencepost-model export "$1" --directory "$1.d" >/dev/null
-  cp "$conformance/$2" right.py
-  sed "$3" right.py >wrong.py
-  expect 0 "$1 is kept" test "$1.d" --saved-only --count 5 --target 'python3 right.py'
-  expect 1 "$1 is broken" test "$1.d" --saved-only --count 5 --target 'python3 wrong.py'
+  cp "$conformance/$3" right.py
+  sed "$4" right.py >wrong.py
+  for command in replay "test --saved-only"; do
+    read -ra words <<<"$command"
+    expect 0 "$2 is absent" "${words[@]}" "$1.d" --target 'python3 right.py'
+    expect 1 "$2 is present" "${words[@]}" "$1.d" --target 'python3 wrong.py'
+  done
 }
 
-drivers KIP-101 drivers/python/two_replicas.py \
-  's/^            follower.apply(record)$/&; follower.truncate(follower.high_watermark)/; s/if epoch < last_epoch or end </if len(leader.log) </; s/min(end, self.end_of(epoch)\[1\])/len(leader.log)/'
-drivers KIP-279 drivers/python/two_replicas.py 's/epoch < last_epoch or //; s/min(end, self.end_of(epoch)\[1\])/end/'
-drivers KIP-534 tests/data/own_log.py 's/"immortal" in TRAITS/True/'
-drivers KIP-1251 drivers/python/coordinator.py 's/<= member.epoch:/== member.epoch:/'
+drivers KIP-101 KAFKA-1211 drivers/python/two_replicas.py 's/self.truncate(keep)/self.truncate(min(keep, self.high_watermark))/'
+drivers KIP-279 KAFKA-6361 drivers/python/two_replicas.py 's/epoch < last_epoch or //; s/min(end, self.end_of(epoch)\[1\])/end/'
+drivers KIP-320 KIP-320 drivers/python/two_replicas.py 's/if message\["epoch"\] != self.epoch:/if False:/'
+drivers KIP-534 KAFKA-8522 tests/data/own_log.py 's/"immortal" in TRAITS/True/'
+drivers KIP-1251 KIP-1251 drivers/python/coordinator.py 's/<= member.epoch:/== member.epoch:/'
 
-fencepost-model export KIP-320 --directory KIP-320.d >/dev/null
 expect 0 "KIP-320 is kept" serve KIP-320.d -- python3 "$conformance/clients/wrong/flaws.py" Reader truncation
 expect 1 "KIP-320 is broken" serve KIP-320.d -- python3 "$conformance/clients/wrong/flaws.py" NeverValidates truncation

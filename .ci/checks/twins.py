@@ -68,9 +68,9 @@ def escaped_mutants(bin_dir: Path, folder: Path, counts: Counter[str]) -> Iterat
     for bug in yaml.safe_load(Path("fixtures/bugs/history.yaml").read_text())["bugs"]:
         for protocol, mutant in ((key, one) for key, mutants in bug.get("same_mistake", {}).items() for one in mutants):
             for text in (twin for twin in twins if f"\nprotocol: {protocol}\n" in twin):
-                planted.write_text(
-                    re.sub(r"\nmutant: .*", "", text).replace("\nvariant:", f"\nmutant: {mutant}\nvariant:")
-                )
+                trace = yaml.safe_load(text)
+                trace["design"]["mutants"] = [mutant]
+                planted.write_text(json.dumps(trace))
                 if replay(bin_dir, str(planted))[0] == 1:
                     counts["caught mutants"] += 1
                     break

@@ -7,6 +7,7 @@ import sys
 import tempfile
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 from checkout import ROOT, documents, run
 from corrected import LATEST, require_corrected
@@ -52,11 +53,18 @@ def without_notes(value: object) -> object:
     return [without_notes(part) for part in value] if isinstance(value, list) else value
 
 
+def variant_and_mutant(trace: dict[str, Any]) -> dict[str, object]:
+    """Returns the design of a built-in trace in the keys that it had before version 2 of the format."""
+    design = trace.get("design", trace)
+    return {"variant": design["variant"], "mutant": design.get("mutants", [trace.get("mutant")])[0]}
+
+
 @cache
 def inputs_and_answers(root: Path) -> dict[str, object]:
     """Returns each trace by its id, without its format version and the text that only describes it."""
-    prose = dict.fromkeys(["schema", "title", "origin", "rests_on", "holds_for"])
-    return {trace["id"]: without_notes(trace | prose) for trace in documents(*trace_files(root)) if "id" in trace}
+    prose = dict.fromkeys(["schema", "title", "origin", "rests_on", "holds_for", "design", "role"])
+    traces = (trace for trace in documents(*trace_files(root)) if "id" in trace)
+    return {trace["id"]: without_notes(trace | variant_and_mutant(trace) | prose) for trace in traces}
 
 
 def check(release: str, old: Path, replays: Replays) -> None:

@@ -1,9 +1,9 @@
-schema: 1
+schema: 2
 id: replication/kip-279/leader-without-records-37b2d7d1/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
-variant: kip-279
-mutant: joins-below-epoch-start
+design: {model: replication, release: '2.0.0', mutants: [joins-below-epoch-start]}
+role: bug
 holds_for: [kip-101]
 origin:
   counterexample:
@@ -206,12 +206,12 @@ steps:
   state:
     B: {role: follower, leader_epoch: 2, log: [], high_watermark: 0, epochs: [], partition_epoch: 2, failed: false}
 ---
-schema: 1
+schema: 2
 id: replication/kip-279/zombie-follower/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
-variant: kip-279
-mutant: late-epoch-answer-used
+design: {model: replication, release: '2.0.1', mutants: [late-epoch-answer-used]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -428,12 +428,12 @@ steps:
   state:
     C: {role: follower, leader_epoch: 1, log: [], high_watermark: 0, epochs: [], partition_epoch: 1, failed: false}
 ---
-schema: 1
+schema: 2
 id: replication/kip-320-with-answer-of-any-epoch/general-3fc290d7/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
-variant: kip-320
-mutant: late-epoch-answer-used
+design: {model: replication, release: '2.1.0', mutants: [late-epoch-answer-used]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -649,12 +649,12 @@ steps:
   state:
     A: {role: follower, leader_epoch: 3, log: [], high_watermark: 0, epochs: [], partition_epoch: 3, failed: false}
 ---
-schema: 1
+schema: 2
 id: replication/controller/kafka-4.4-with-directory-clears-elr/new-disk/c1
 title: 'Counterexample to: the leader has every acknowledged record'
 protocol: replication
-variant: kafka-4.4
-mutant: directory-clears-elr
+design: {model: controller, release: '4.2.0', mutants: [directory-clears-elr]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: C1, configuration: controller/4.2.0/new-disk, path: 0/3/0/0/1/0/0/0}
@@ -722,11 +722,12 @@ steps:
       directories: {A: 1}
       fenced: [B, C]
 ---
-schema: 1
+schema: 2
 id: replication/kafka-4.0/general-3fc290d7/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
-variant: kafka-4.0
+design: {model: replication, release: '4.0.0'}
+role: bug
 holds_for: [kafka-4.0]
 origin:
   counterexample:
@@ -919,12 +920,12 @@ steps:
   state:
     A: {role: follower, leader_epoch: 3, log: [], high_watermark: 0, epochs: [], partition_epoch: 3, failed: false}
 ---
-schema: 1
+schema: 2
 id: compaction/segment-mtime-with-tracker-per-group/many-passes-two-keys-910a11ba/s8
 title: 'Counterexample to: a transaction marker is removed or emptied only after all data batches of its transaction'
 protocol: compaction
-variant: segment-mtime
-mutant: tracker-per-group
+design: {model: compaction, release: '2.2.1', mutants: [tracker-per-group]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -974,12 +975,12 @@ steps:
 - do: {read: {isolation: read_committed, from: 0}}
   answer: {records: []}
 ---
-schema: 1
+schema: 2
 id: replication/kip-320-with-latest-at-once/visible-end/p4d
 title: 'Counterexample to: the latest offset that the current leader reports to clients is committed, and never decreases'
 protocol: replication
-variant: kip-320
-mutant: latest-before-epoch-start
+design: {model: replication, release: '2.1.1', mutants: [latest-before-epoch-start]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: P4d, configuration: replication/2.1.1/visible-end, path: 0/0/0/0/0/0/0/1}
@@ -1089,12 +1090,12 @@ steps:
   do: {list_offsets: {timestamp: latest}}
   answer: {offset: 0, epoch: 1}
 ---
-schema: 1
+schema: 2
 id: compaction/segment-mtime-with-emptied-marker-fails/general-84aed751/l5
 title: 'Counterexample to: every cleaning round advances the first dirty offset or reaches its upper bound, and none fails'
 protocol: compaction
-variant: segment-mtime
-mutant: emptied-marker-fails
+design: {model: compaction, release: '2.0.0', mutants: [emptied-marker-fails]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -1164,12 +1165,12 @@ steps:
     segments: [0, 1, 3, 4]
     aborted: []
 ---
-schema: 1
+schema: 2
 id: compaction/segment-mtime-with-empty-range-cleaned/deleted-records/l5
 title: 'Counterexample to: every cleaning round advances the first dirty offset or reaches its upper bound, and none fails'
 protocol: compaction
-variant: segment-mtime
-mutant: empty-range-cleaned
+design: {model: compaction, release: '2.5.0', mutants: [empty-range-cleaned]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: L5, configuration: 'compaction/2.5.0/deleted-records:clock=1:retention=2', path: 0/0/4/4}
@@ -1198,12 +1199,12 @@ steps:
   answer: {from: 1, bound: 0, cleaned_to: 1, map_entries: 0}
   state: {log: [{first: 0, last: 0, records: [[0, k, v]]}], first_dirty: 1}
 ---
-schema: 1
+schema: 2
 id: consumer/kip-320-with-old-brokers-await/old-brokers/p7d
 title: 'Counterexample to: position validation either completes or throws'
 protocol: consumer
-variant: kip-320
-mutant: old-brokers-await
+design: {model: consumer, variant: kip-320, mutants: [old-brokers-await]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: P7d, configuration: consumer/kip-320+old-brokers-await/old-brokers, path: 0/0/2}
@@ -1231,12 +1232,12 @@ steps:
   do: {metadata: {leader: B, leader_epoch: 1}}
   state: {consumer: {fetch_state: await_validation, offset: 2, offset_epoch: 0, leader: B}}
 ---
-schema: 1
+schema: 2
 id: replication/tiering/kafka-4.4-with-both-tiers-counted/size-of-tiers/t2
 title: 'Counterexample to: an ISR member''s log start offset rises only as far as retention or the operator has allowed'
 protocol: replication
-variant: kafka-4.4
-mutant: both-tiers-counted
+design: {model: tiering, release: '4.3.0', mutants: [both-tiers-counted]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: T2, configuration: tiering/4.3.0/size-of-tiers, path: 0/3/4/3}
@@ -1503,11 +1504,12 @@ steps:
         open_transactions: []
         remote_segments: [[0, 0, copied]]
 ---
-schema: 1
+schema: 2
 id: fencing/kafka-4.3/general-ebf07715/l5
 title: 'Counterexample to: a fenced or removed client rejoins the group'
 protocol: fencing
-variant: kafka-4.3
+design: {model: fencing, release: '4.3.1'}
+role: bug
 holds_for: [kafka-4.0, kafka-4.2, kafka-4.3, client-exclusion, client-listener]
 origin:
   counterexample:
@@ -1560,11 +1562,12 @@ steps:
   - {do: {fetch: {member: z, epoch: 1, partitions: [t-0], require_stable: false}}, error: UNKNOWN_MEMBER_ID}
   - {do: {leave: {member: z, epoch: -1}}, error: UNKNOWN_MEMBER_ID}
 ---
-schema: 1
+schema: 2
 id: fencing/kafka-4.3/static-restart/l1
 title: 'Counterexample to: the target assignment is current, every member is STABLE, and its client consumes its part of the topics that it subscribes to'
 protocol: fencing
-variant: kafka-4.3
+design: {model: fencing, release: '4.3.1'}
+role: bug
 holds_for: [kafka-4.0, kafka-4.2, kafka-4.3, client-exclusion, client-listener]
 origin:
   counterexample: {property: L1, configuration: fencing/4.3.1/static-restart, path: 0/2/1/1/0/0/0/1/0/0/0}
@@ -1613,12 +1616,12 @@ steps:
 # 4. target assignment: a gets t-1, a2 gets t-1, b gets t-0, b2 gets t-0
 - do: {target: {a: [t-1], a2: [t-1], b: [t-0], b2: [t-0]}}
 ---
-schema: 1
+schema: 2
 id: replication/tiering/kafka-4.4-with-last-upload-counted-twice/size-of-tiers/t2
 title: 'Counterexample to: an ISR member''s log start offset rises only as far as retention or the operator has allowed'
 protocol: replication
-variant: kafka-4.4
-mutant: last-upload-counted-twice
+design: {model: tiering, release: '4.3.0', mutants: [last-upload-counted-twice]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: T2, configuration: tiering/4.3.0/size-of-tiers, path: 0/2}
@@ -1849,12 +1852,12 @@ steps:
         open_transactions: []
         remote_segments: [[0, 0, copied]]
 ---
-schema: 1
+schema: 2
 id: replication/tiering/kafka-4.4-with-failed-copy-counted/size-of-failures/t2
 title: 'Counterexample to: an ISR member''s log start offset rises only as far as retention or the operator has allowed'
 protocol: replication
-variant: kafka-4.4
-mutant: failed-copy-counted
+design: {model: tiering, release: '3.9.0', rules: {kafka_17062: present}, mutants: [failed-copy-counted]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -2033,12 +2036,16 @@ steps:
         open_transactions: []
         remote_segments: [[0, 0, copying]]
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-last-segment-sets-start/overlap/t5
 title: 'Counterexample to: an ISR member''s log start offset has passed the deleted records, so that a consumer can start there'
 protocol: replication
-variant: kafka-4.4
-mutant: last-segment-sets-start
+design:
+  model: tiering
+  release: '3.9.0'
+  rules: {kafka_16146: present, kafka_16890: present, kafka_17062: present}
+  mutants: [last-segment-sets-start]
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -2396,12 +2403,16 @@ steps:
   do: {tiering: {read: 1}}
   error: OFFSET_OUT_OF_RANGE
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-overlap-never-expires/overlap/t10
 title: 'Counterexample to: once faults end and all remote segments have expired, the log start offset passes them'
 protocol: replication
-variant: kafka-4.4
-mutant: overlap-never-expires
+design:
+  model: tiering
+  release: '3.9.0'
+  rules: {kafka_16146: present, kafka_16511: present, kafka_16890: present, kafka_17062: present}
+  mutants: [overlap-never-expires]
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -2675,12 +2686,16 @@ steps:
         open_transactions: []
         remote_segments: [[0, 1, copied]]
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-start-not-checkpointed/restart/t5
 title: 'Counterexample to: an ISR member''s log start offset has passed the deleted records, so that a consumer can start there'
 protocol: replication
-variant: kafka-4.4
-mutant: start-not-checkpointed
+design:
+  model: tiering
+  release: '3.9.0'
+  rules: {kafka_16146: present, kafka_16890: present, kafka_17062: present}
+  mutants: [start-not-checkpointed]
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -2949,12 +2964,22 @@ steps:
   do: {tiering: {read: 0}}
   error: OFFSET_OUT_OF_RANGE
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-local-start-left-behind/bootstrap/t1
 title: 'Counterexample to: each ISR member could serve every committed record from its log start offset on'
 protocol: replication
-variant: kafka-4.4
-mutant: local-start-left-behind
+design:
+  model: tiering
+  release: '3.9.0'
+  rules:
+    kafka_15241: present
+    kafka_15695: present
+    kafka_16146: present
+    kafka_16511: present
+    kafka_16890: present
+    kafka_17062: present
+  mutants: [local-start-left-behind]
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -3156,12 +3181,22 @@ steps:
   do: {tiering: {read: 0}}
   error: OFFSET_OUT_OF_RANGE
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-cursor-passes-epoch/unclean-truncation/t9
 title: 'Counterexample to: once faults end, the remote tier serves every closed segment of the leader below its last stable offset'
 protocol: replication
-variant: kafka-4.4
-mutant: cursor-passes-epoch
+design:
+  model: tiering
+  release: '3.9.0'
+  rules:
+    kafka_15241: present
+    kafka_15695: present
+    kafka_16146: present
+    kafka_16511: present
+    kafka_16890: present
+    kafka_17062: present
+  mutants: [cursor-passes-epoch]
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -3495,12 +3530,12 @@ steps:
         open_transactions: []
         remote_segments: [[0, 0, copied], [1, 1, copied]]
 ---
-schema: 1
+schema: 2
 id: replication/tiering/kafka-4.4-with-segment-counted-per-epoch/size-of-epochs/t2
 title: 'Counterexample to: an ISR member''s log start offset rises only as far as retention or the operator has allowed'
 protocol: replication
-variant: kafka-4.4
-mutant: segment-counted-per-epoch
+design: {model: tiering, variant: kafka-4.4, mutants: [segment-counted-per-epoch]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -3744,12 +3779,12 @@ steps:
         open_transactions: []
         remote_segments: [[0, 1, copied]]
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-deletes-before-start-moves/expiry/t5
 title: 'Counterexample to: an ISR member''s log start offset has passed the deleted records, so that a consumer can start there'
 protocol: replication
-variant: proposal-kept
-mutant: deletes-before-start-moves
+design: {model: tiering, variant: proposal-kept, mutants: [deletes-before-start-moves]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: T5, configuration: tiering/tier-checked+deletes-before-start-moves/expiry, path: 0/0/1/1/1}
@@ -4024,12 +4059,12 @@ steps:
   do: {tiering: {read: 0}}
   error: OFFSET_OUT_OF_RANGE
 ---
-schema: 1
+schema: 2
 id: replication/tiering/tier-checked-with-restart-drops-remote-range/restart/t2
 title: 'Counterexample to: an ISR member''s log start offset rises only as far as retention or the operator has allowed'
 protocol: replication
-variant: proposal-kept
-mutant: restart-drops-remote-range
+design: {model: tiering, variant: proposal-kept, mutants: [restart-drops-remote-range]}
+role: bug
 holds_for: []
 origin:
   counterexample: {property: T2, configuration: tiering/tier-checked+restart-drops-remote-range/restart, path: 0/1/4}
@@ -4276,12 +4311,12 @@ steps:
         open_transactions: []
         remote_segments: [[0, 0, copied], [1, 1, copied]]
 ---
-schema: 1
+schema: 2
 id: replication/tiering/kafka-4.4-with-overlaps-stay-indexed/covered/t1
 title: 'Counterexample to: each ISR member could serve every committed record from its log start offset on'
 protocol: replication
-variant: kafka-4.4
-mutant: overlaps-stay-indexed
+design: {model: tiering, variant: kafka-4.4, mutants: [overlaps-stay-indexed]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -4722,12 +4757,12 @@ steps:
   do: {tiering: {read: 2}}
   error: OFFSET_OUT_OF_RANGE
 ---
-schema: 1
+schema: 2
 id: replication/kip-279-with-equal-end-lags/general-f3a2b0b3/p7a
 title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end, and every move between disks has ended'
 protocol: replication
-variant: kip-279
-mutant: equal-end-lags
+design: {model: replication, variant: kip-279, mutants: [equal-end-lags]}
+role: bug
 holds_for: []
 origin:
   counterexample:
@@ -4828,11 +4863,12 @@ steps:
       partition_epoch: 1
       failed: false
 ---
-schema: 1
+schema: 2
 id: replication/gaps/kafka-4.4/crash/g1
 title: 'Counterexample to: each ISR member has each key''s latest committed value, unless DeleteRecords or retention has removed it'
 protocol: replication
-variant: kafka-4.4
+design: {model: gaps, variant: kafka-4.4}
+role: bug
 holds_for:
 - kafka-4.0
 - kafka-4.4

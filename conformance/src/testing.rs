@@ -80,7 +80,7 @@ pub mod replay {
     pub use crate::replay::harms::Harms;
     pub use crate::replay::presence::{Presence, Sign, decide};
     pub use crate::replay::recording::record;
-    pub use crate::replay::result::{Source, Totals, TraceResult};
+    pub use crate::replay::result::{Run, Source, Totals, TraceResult};
     pub use crate::replay::second_plays::built_in;
     pub use crate::replay::selection::{in_files, select};
 }

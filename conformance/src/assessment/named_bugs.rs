@@ -1,7 +1,5 @@
 //! Concludes a run on a user's target: the result of each named bug and of each KIP, and the release that it is like.
 
-use std::collections::BTreeMap;
-
 use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, Protocol, TraceId};
 use indexmap::IndexMap;
@@ -10,13 +8,13 @@ use super::Assessment;
 use super::diagnosis::{BugResult, Diagnosis, KipStatus};
 use super::kips::Request;
 use super::promises::BugTest;
-use crate::replay::accepted::Accepted;
 use crate::replay::bugs::{bugs_of, fixes, is_own_trace, protocol_of, records_a_bug};
 use crate::replay::cause::Mismatch;
 use crate::replay::design::Choice;
 use crate::replay::observed::{Observed, View};
+use crate::replay::plan::{Check, Planned};
 use crate::replay::presence::Presence;
-use crate::replay::regression::{Regression, Tested};
+use crate::replay::result::TraceResult;
 use crate::replay::verdict::Verdict;
 
 /// What an exported twin has shown of its bug.
@@ -28,10 +26,25 @@ pub(crate) struct TwinResult {
 }
 
 impl TwinResult {
-    pub(crate) fn new(test: &Regression<'_>, tested: &Tested, view: View<'_>) -> Self {
-        let (fix, id, verdict) = (test.fix, &test.twin.header().id, &tested.replay.verdict);
+    /// `is_answered` is true if a failure fails the run, whatever its cause is.
+    pub(crate) fn new(
+        fix: &'static Bug,
+        presence: Presence,
+        reason: String,
+        traces: Vec<TraceId>,
+        is_answered: bool,
+    ) -> Self {
+        let is_open = presence == Presence::Undecided && !is_answered;
+        Self { fix, bug: BugResult { name: fix.name, result: presence, reason, traces }, is_open }
+    }
+
+    /// What the steps of a twin have shown. `None` for any other trace.
+    pub(crate) fn of_steps(result: &TraceResult, view: View<'_>) -> Option<Self> {
+        let tested = result.replay.proof.as_ref()?;
+        let fix = Bug::all().find(|bug| bug.name == tested.bug && bug.attribution.finding.is_none())?;
+        let (id, verdict) = (&result.id, result.verdict());
         let other_route = if view.hello.protocols.contains(&protocol_of(fix)) && view.abilities.is_driven {
-            "`fencepost-conformance test` also tries the bug's other traces and random histories".to_owned()
+            format!("`fencepost-conformance test {}` runs the bug's built-in tests", fix.name.replace(' ', "-"))
         } else {
             format!("Test it with --target, on a driver with the protocol {}", protocol_of(fix))
         };
@@ -52,14 +65,13 @@ impl TwinResult {
             (.., Verdict::Inconclusive(why)) => format!("in {id}, {}. {other_route}", why.heading()),
             _ => format!("{id} has not tested it. {other_route}"),
         };
-        // A wrong response fails the run by itself, whatever its cause is. So does any difference in the reference.
-        let is_answered = verdict
-            .cause()
-            .is_some_and(|it| view.abilities.plays_designs || !matches!(it.mismatch, Mismatch::State(_)));
+        // A wrong response fails the run by itself. A wrong state does so in a target that has Kafka's own rules.
+        let is_answered = match verdict.cause() {
+            Some(cause) => view.abilities.changes_rules || !matches!(cause.mismatch, Mismatch::State(_)),
+            None => false,
+        };
         let has_grounds = tested.presence != Presence::Undecided || verdict.failure().is_some();
-        let traces = Vec::from_iter(has_grounds.then(|| id.clone()));
-        let is_open = tested.presence == Presence::Undecided && !is_answered;
-        Self { fix, bug: BugResult { name: fix.name, result: tested.presence, reason, traces }, is_open }
+        Some(Self::new(fix, tested.presence, reason, Vec::from_iter(has_grounds.then(|| id.clone())), is_answered))
     }
 }
 
@@ -201,12 +213,8 @@ impl Assessment {
     }
 
     /// The result of each named bug in the chosen design. A trace is deciding if the bug's fix changes its responses.
-    pub(crate) fn diagnose_reference(
-        &mut self,
-        traces: &[Document],
-        accepted: &BTreeMap<TraceId, Vec<Accepted>>,
-        choice: &Choice<'_>,
-    ) {
+    pub(crate) fn diagnose_designs(&mut self, traces: &[Planned], choice: &Choice) {
+        let planned: IndexMap<_, _> = traces.iter().map(|it| (&it.trace.header().id, it)).collect();
         let results: IndexMap<_, _> = self.run.results.iter().map(|result| (&result.id, result)).collect();
         let mut bugs = Vec::new();
         for (argument, ids) in &self.requirements.arguments {
@@ -217,17 +225,17 @@ impl Assessment {
                 [first, ..] => first.other_names().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name),
             };
             // A trace that another argument has selected too has the worse of two verdicts.
-            let own = ids.iter().filter(|id| accepted.get(*id).is_some_and(|all| all.len() == 1));
+            let own = ids.iter().filter(|id| planned.get(id).is_some_and(|it| it.checks().len() == 1));
             let (presence, shown, reason): (_, Vec<_>, _) = if choice.is_empty() {
                 let records_it = |id: &&TraceId| {
                     named.iter().any(|fix| is_own_trace(fix, id.as_str()))
-                        && traces.iter().any(|trace| trace.header().id == **id && records_a_bug(trace))
+                        && records_a_bug(&planned[id].trace)
                         && results.get(id).is_some_and(|result| result.verdict().is_pass())
                 };
                 let reason = "the reference reproduces it, because each trace runs under its own design".to_owned();
                 (Presence::Present, own.filter(records_it).cloned().collect(), reason)
             } else {
-                let is_compared = |id: &&TraceId| accepted[*id][0].is_experiment();
+                let is_compared = |id: &&TraceId| matches!(planned[id].checks(), [Check::Experiment(_)]);
                 let deciding =
                     own.filter(is_compared).filter_map(|id| results.get(id).filter(|it| it.verdict().was_compared()));
                 let (mut failed, passed): (Vec<_>, Vec<_>) = deciding.copied().partition(|it| it.failure().is_some());

@@ -4,16 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use fencepost_fixtures::reader::Reader;
-use fencepost_fixtures::{Fixture, Protocol, ReadError, TraceId, corpus};
+use fencepost_fixtures::{Fixture, Protocol, ReadError, TraceId};
 use fencepost_run::ledger::Ledger;
 use indexmap::IndexMap;
 
-use super::Assessment;
 use super::promises::Judged;
+use super::{Assessment, some_ids};
 use crate::replay::bugs::{bugs_of, names_bugs};
+use crate::replay::built_in::is_built_in;
+use crate::replay::plan::Planned;
 use crate::replay::reason::Reason;
 use crate::replay::result::{Source, TraceResult};
-use crate::replay::selection::select_with;
+use crate::replay::selection::{STANDARD_INPUT_NAME, select_with};
 use crate::scenarios::{self, Scenario};
 
 /// Each of these needs one compared trace or play.
@@ -25,7 +27,7 @@ pub struct Requirements {
     pub(crate) claimed: BTreeSet<Protocol>,
     /// Each id, pattern, folder and file on the command line, with what it selects.
     pub(crate) arguments: BTreeMap<String, Vec<TraceId>>,
-    /// The user's files, each with its traces or its scenario.
+    /// The user's files, each with its traces or its scenario. All of those need a result.
     pub(crate) files: BTreeMap<String, Vec<TraceId>>,
     /// The named bugs that are undecided. The flag is true if a new failure answers the user's question anyway.
     pub(crate) undecided: BTreeSet<(String, bool)>,
@@ -86,22 +88,18 @@ impl Requirements {
     /// Adds the trace's file, unless the trace is built in. A copy of a built-in trace counts as that trace.
     pub(crate) fn add_trace(&mut self, fixture: &Fixture) {
         // Looking up a name costs more than playing a trace, so it comes last, and once per source.
-        if !is_built_in(fixture) && (self.files.contains_key(&fixture.source) || !names_bugs(&fixture.source)) {
+        if !is_built_in(&fixture.document) && (self.files.contains_key(&fixture.source) || !names_bugs(&fixture.source))
+        {
             self.files.entry(fixture.source.clone()).or_default().push(fixture.id().clone());
         }
     }
-}
 
-/// An unchanged copy can lie anywhere, and have other line ends. One under its id, where `export` and a clone have it,
-/// can also have the text of an earlier release.
-fn is_built_in(fixture: &Fixture) -> bool {
-    let Some(ours) = corpus::file(fixture.id().as_str()) else { return false };
-    let path = Path::new(&fixture.source);
-    if !path.is_file() {
-        return fixture.source == ours.path;
+    /// Like [`Self::add_trace`], for a trace that has a plan.
+    pub(crate) fn add_planned(&mut self, planned: &Planned) {
+        if let Some(file) = &planned.users_file {
+            self.files.entry(file.clone()).or_default().push(planned.trace.header().id.clone());
+        }
     }
-    path.with_extension("").ends_with(ours.id)
-        || std::fs::read_to_string(path).is_ok_and(|text| text.lines().eq(ours.text.lines()))
 }
 
 impl Assessment {
@@ -167,6 +165,17 @@ impl Assessment {
             ledger.require(file, has_evidence, || {
                 format!("Nothing in {file} was compared{}. Fix that, or leave it out.", self.main_reason(results()))
             });
+            // Standard input is for random traces, of which few targets can play all.
+            if has_evidence && files.contains_key(file) && file != STANDARD_INPUT_NAME {
+                let is_skipped = |it: &&TraceResult| {
+                    it.verdict().reason().is_some() && !is_accounted_for(it) && !is_replaced(it) && !self.is_apart(it)
+                };
+                let skipped = || results().filter(is_skipped);
+                ledger.require(file, skipped().next().is_none(), || {
+                    let (some, reason) = (some_ids(skipped().map(|it| &it.id), 3), self.main_reason(skipped()));
+                    format!("{file} was not played whole, because the target skipped {some}{reason}.")
+                });
+            }
         }
     }
 

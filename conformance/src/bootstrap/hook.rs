@@ -10,7 +10,6 @@ use kafka_protocol::messages::BrokerId;
 
 use super::client::error::{Error, Result};
 use super::partition::Partition;
-use crate::report::printable_lines;
 use crate::sync::lock;
 use crate::targets::driver::process::{CANCEL_INTERVAL, Process};
 
@@ -57,8 +56,8 @@ impl Hook {
                 Some(status) => {
                     // The shell may quote the command line, so its output goes into no report.
                     if self.first_problem.get().is_none() {
-                        let output = printable_lines(&process.kill());
-                        let _ = writeln!(io::stderr(), "The standard error of {} ends with:\n{output}", self.flag);
+                        let _ = writeln!(io::stderr(), "The command of {} has failed.", self.flag);
+                        process.kill().print();
                     }
                     return Err(self.problem(&format!("failed ({status})")));
                 }

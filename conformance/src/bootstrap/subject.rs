@@ -22,7 +22,7 @@ const KEEPS_UNSUBSCRIBED: &str = "4.0";
 
 impl Subject for Cluster {
     fn abilities(&self) -> Abilities {
-        Abilities { kind: TargetKind::Broker, is_driven: false, runs_consumer: false, plays_designs: false }
+        Abilities { kind: TargetKind::Broker, is_driven: false, runs_consumer: false, changes_rules: false }
     }
 
     /// Fails if the cluster no longer responds. The instance plays only histories, because each trace has its own session.

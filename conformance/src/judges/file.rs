@@ -34,7 +34,12 @@ struct Contents<T> {
 impl Saved {
     /// Reads a history for one of the `modes`.
     pub(crate) fn read(path: &Path, modes: &[Mode]) -> Result<Self, String> {
-        let (text, mut modes) = (read(path)?, modes.to_vec());
+        Self::parse(path, read(path)?, modes)
+    }
+
+    /// Like [`Self::read`], for a history that is a part of the file at `path`.
+    pub(crate) fn parse(path: &Path, text: String, modes: &[Mode]) -> Result<Self, String> {
+        let mut modes = modes.to_vec();
         let invalid = |error: YamlError| format!("{}:{}: {error}\n{FORM}", path.display(), position(&error).0);
         let (mut promise, mut bug) = (None, None);
         if !is_list(&text) {

@@ -6,7 +6,7 @@ use crate::assessment::kips::{Criterion, KIP_1251};
 use crate::assessment::promises::{Breach, Judged, Promise, PromiseResult};
 use crate::assessment::situations::TOMBSTONE_LIFETIME;
 use crate::fuzz::campaign::{Campaign, Difference, NEEDS_KIP_1251, harm_of};
-use crate::fuzz::{Fuzzer, Workload, saved_by_test};
+use crate::fuzz::{Fuzzer, Workload};
 use crate::replay::cause::Promise as LogPromise;
 use crate::replay::result::TraceResult;
 use crate::replay::verdict::Verdict;
@@ -80,7 +80,7 @@ pub fn judged(
         let count = histories.len() as u64;
         let name = promise.map_or(general, LogPromise::name);
         let mut save =
-            |name: &str| output.as_mut()?.save(&format!("{}-{name}-{seed}", fuzzer.workload), &saved_by_test(trace));
+            |name: &str| output.as_mut()?.save_sequence(&format!("{}-{name}-{seed}", fuzzer.workload), trace);
         let result = judged.promises.iter_mut().find(|it| it.promise.name == name).expect("a promise of the workload");
         match verdict {
             Verdict::Broken(breakdown) => judged.fault = Some((breakdown.fault.with_seed(*seed), save("broken"))),

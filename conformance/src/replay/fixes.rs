@@ -6,7 +6,7 @@ use fencepost_fixtures::{Document, Protocol};
 use super::bugs::family;
 use super::design::{Choice, TargetDesign};
 use super::document::replay_document;
-use super::recording::record_with;
+use super::recording::record;
 use super::verdict::{Expected, Replay};
 use crate::protocols::reference::Reference;
 use crate::targets::Settings;
@@ -18,8 +18,8 @@ pub(super) fn has_switch(fix: &Bug) -> bool {
 }
 
 /// The fixes that one name selects.
-#[derive(Clone, Default)]
-pub(super) struct Fixes(pub(super) Vec<&'static Bug>);
+#[derive(Clone)]
+pub(crate) struct Fixes(pub(super) Vec<&'static Bug>);
 
 impl Fixes {
     fn of(&self, protocol: Protocol) -> Vec<&'static Bug> {
@@ -37,7 +37,7 @@ impl Fixes {
         }
         Expected {
             label: format!("{} with the fix", design.variant),
-            design: TargetDesign::new(protocol, design, None).name,
+            design: TargetDesign::new(protocol, design, None).stated,
         }
     }
 
@@ -51,7 +51,7 @@ impl Fixes {
     }
 
     /// Says why `traces` do not test the fixes. Each protocol that has one of them needs a trace that shows it.
-    pub(super) fn why_untested(&self, traces: &[&Document], choice: &Choice<'_>) -> Option<String> {
+    pub(super) fn why_untested(&self, traces: &[&Document], choice: &Choice) -> Option<String> {
         // A bug's id can also be an old name of another bug, whose result says nothing about it.
         if let [first, other, ..] = self.0[..]
             && first.as_past().is_some()
@@ -72,12 +72,7 @@ impl Fixes {
     }
 
     /// Compares the chosen design with itself plus the fixes. The error says why this trace cannot decide that.
-    pub(super) fn judge(
-        &self,
-        trace: &Document,
-        choice: &Choice<'_>,
-        settings: Settings<'_>,
-    ) -> Result<Replay, String> {
+    pub(crate) fn judge(&self, trace: &Document, choice: &Choice, settings: Settings<'_>) -> Result<Replay, String> {
         let protocol = trace.header().protocol;
         let (fixes, chosen) = (self.of(protocol), choice.played(trace)?);
         if let Some(release) = chosen.design.release.filter(|_| choice.rules.is_empty())
@@ -104,17 +99,17 @@ impl Fixes {
             TargetDesign::new(protocol, design, other_mutant.map(str::to_owned))
         };
         let (unchanged, applied, undone) = (with(None), with(Some(true)), with(Some(false)));
-        let expected = record_with(trace, &applied.name, applied.mutant.as_deref());
-        let expected = expected.ok_or_else(|| format!("the trace's inputs do not apply to {}", applied.name))?;
+        let expected = record(trace, &applied.stated);
+        let expected = expected.ok_or_else(|| format!("the trace's inputs do not apply to {}", applied.stated))?;
         let mut reference = Reference::default();
         let hello = reference.hello().expect("the reference has a description");
         let mut play =
-            |design: &TargetDesign| replay_document(&expected, &hello, &mut reference, design.settings(true, settings));
+            |design: &TargetDesign| replay_document(&expected, &hello, &mut reference, design.settings(settings));
         let without = play(&undone);
         let with = without.failure().map(|_| play(&applied)).filter(|with| with.verdict.is_pass());
         let with = with.ok_or("in these steps, the design responds alike with the fix and without it")?;
         let known = [(&applied, with), (&undone, without)].into_iter().find(|(it, _)| it.design == unchanged.design);
         let result = known.map_or_else(|| play(&unchanged), |(_, result)| result);
-        Ok(result.against(Some(Expected { design: applied.name, label: "this design with the fix".to_owned() })))
+        Ok(result.against(Some(Expected { design: applied.stated, label: "this design with the fix".to_owned() })))
     }
 }

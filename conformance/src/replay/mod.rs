@@ -2,14 +2,13 @@
 //!
 //! | Layer, from the bottom | Modules |
 //! |---|---|
-//! | the result of a play, which nothing changes after its judge has returned it | `reason`, `situations`, `harms`, `cause`, `verdict`, `abridge`, `result` |
+//! | the result of a play, which nothing changes after its judge has returned it | `reason`, `situations`, `harms`, `cause`, `presence`, `verdict`, `abridge`, `result` |
 //! | one play of one trace | `relay`, `replayer`, `recording`, `bugs`, `design`, `document` |
-//! | the responses that are acceptable in a trace | `attempts`, `compatibility`, `fixes`, `accepted`, `regression` |
-//! | what the results show of a bug or a variant | `forms`, `observed`, `presence`, `attribution`, `fingerprint` |
-//! | a run of many traces | `selection`, `expectations` |
+//! | the responses that are acceptable in a trace | `attempts`, `compatibility`, `fixes`, `regression` |
+//! | what the results show of a bug or a variant | `forms`, `observed`, `attribution`, `fingerprint` |
+//! | a run of many traces | `selection`, `plan`, `expectations` |
 
 pub(crate) mod abridge;
-pub(crate) mod accepted;
 pub(crate) mod attempts;
 pub(crate) mod attribution;
 pub(crate) mod bugs;
@@ -21,10 +20,11 @@ pub(crate) mod design;
 pub(crate) mod document;
 pub(crate) mod expectations;
 pub(crate) mod fingerprint;
-mod fixes;
+pub(crate) mod fixes;
 pub(crate) mod forms;
 pub(crate) mod harms;
 pub(crate) mod observed;
+pub(crate) mod plan;
 pub(crate) mod planted;
 pub(crate) mod presence;
 #[warn(missing_docs)]

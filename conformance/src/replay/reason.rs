@@ -27,8 +27,10 @@ pub enum Reason {
     Excused(String),
     /// The trace is an exported counterexample, and its twin is in the run.
     HasTwin,
-    /// The trace is an exported twin that cannot decide its bug on this target, so other judges do. The string says why.
-    Delegated(String),
+    /// The steps of a twin cannot decide its bug on this target, so its history does. The string says why.
+    HasHistory(String),
+    /// The trace is in a KIP's folder, and the target has only the protocol of that KIP's other bug.
+    OtherProtocol,
     /// A reason that needs no special treatment in reports.
     Other(String),
 }
@@ -56,14 +58,15 @@ impl Reason {
             Self::HiddenSubject(_) => "the target cannot show what the trace is about".to_owned(),
             Self::HasTwin => "a counterexample records a bug, so only its twin is a test".to_owned(),
             Self::Lost(why) => format!("{LOST}{why}"),
-            Self::Delegated(why) => format!("other tests decide the bug, because {why}"),
+            Self::HasHistory(why) => format!("the twin's history replaces its steps, because {why}"),
+            Self::OtherProtocol => "the target has only the protocol of the KIP's other bug".to_owned(),
             Self::Excused(text) | Self::Other(text) => text.lines().next().unwrap_or_default().to_owned(),
         }
     }
 
     /// True if another result of the run stands in for this trace's.
     pub(crate) fn is_replaced(&self) -> bool {
-        matches!(self, Self::HasTwin | Self::Delegated(_))
+        matches!(self, Self::HasTwin | Self::HasHistory(_) | Self::OtherProtocol)
     }
 }
 
@@ -87,7 +90,9 @@ impl fmt::Display for Reason {
             Self::HiddenResult(step) | Self::HiddenSubject(step) => {
                 write!(formatter, "{}, step {step}", self.heading())
             }
-            Self::Lost(_) | Self::HasTwin | Self::Delegated(_) => formatter.write_str(&self.heading()),
+            Self::Lost(_) | Self::HasTwin | Self::HasHistory(_) | Self::OtherProtocol => {
+                formatter.write_str(&self.heading())
+            }
             Self::Excused(text) | Self::Other(text) => formatter.write_str(text),
         }
     }

@@ -149,11 +149,11 @@ pub(crate) fn by_cause<'a>(results: impl IntoIterator<Item = &'a TraceResult>) -
     causes.into_iter().map(|(_, results)| results).collect()
 }
 
-/// The broken results, in their order. Faults with the same message form one group, unless their standard error differs.
+/// The broken results, in their order. Faults with the same message form one group, unless their free text differs.
 pub(crate) fn by_fault<'a>(results: impl IntoIterator<Item = &'a TraceResult>) -> Vec<Vec<&'a TraceResult>> {
     let (mut groups, mut indices) = (Vec::<Vec<_>>::new(), BTreeMap::new());
     for (breakdown, result) in results.into_iter().filter_map(|result| Some((result.verdict().breakdown()?, result))) {
-        let index = *indices.entry((breakdown.message(), &breakdown.fault.standard_error)).or_insert(groups.len());
+        let index = *indices.entry((breakdown.message(), &breakdown.fault.free_text)).or_insert(groups.len());
         match groups.get_mut(index) {
             Some(group) => group.push(result),
             None => groups.push(vec![result]),

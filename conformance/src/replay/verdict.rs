@@ -4,10 +4,13 @@
 use std::collections::BTreeSet;
 use std::ops::AddAssign;
 
+use fencepost_fixtures::trace::History;
+use fencepost_fixtures::{Design, TraceId};
 use serde::Serialize;
 
 use super::cause::{Cause, Mismatch, Promise, Severity};
 use super::harms::{Digest, Harms};
+use super::presence::Presence;
 use super::reason::Reason;
 use crate::protocols::panics::Panic;
 use crate::protocols::replayable::Difference;
@@ -302,8 +305,8 @@ pub(crate) fn without_numbers(message: &str) -> String {
 /// A design whose responses a target must give.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expected {
-    /// Its name for the reference, with all its rules and bugs.
-    pub(crate) design: String,
+    /// Its base is a variant.
+    pub(crate) design: Design,
     /// Its name in reports.
     pub(crate) label: String,
 }
@@ -317,8 +320,21 @@ pub struct Coverage {
     pub(crate) situations: BTreeSet<&'static str>,
     /// The requests that the target has skipped. It may still have passed.
     pub(crate) skipped: Vec<Place>,
+    /// Why the first request that the target did not get or run was left out.
+    pub(crate) first_omission: Option<Reason>,
     /// The state that the target could not show in this trace, beyond what its `hello` says.
     pub(crate) unseen: BTreeSet<Unseen>,
+}
+
+/// What the twin of a bug has shown of that bug.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Proof {
+    pub(crate) bug: &'static str,
+    pub(crate) presence: Presence,
+    /// The trace that has ruled the bug out, if the twin's steps do not reach it in the target's design.
+    pub(crate) ruled_out_by: Option<TraceId>,
+    /// The twin's history, which can still decide the bug.
+    pub(crate) history: Option<History>,
 }
 
 /// The result of replaying one trace.
@@ -343,6 +359,9 @@ pub struct Replay {
     /// True if the target gives the file's own responses, and `None` if that is unknown. This identifies its variant.
     #[doc(hidden)]
     pub as_written: Option<bool>,
+    /// Set for the twin of a bug.
+    #[doc(hidden)]
+    pub proof: Option<Proof>,
 }
 
 impl From<Verdict> for Replay {
@@ -367,6 +386,14 @@ impl Replay {
     /// This play, if it proves nothing for the `reason`.
     pub(crate) fn void(self, reason: impl Into<Reason>) -> Self {
         Self { verdict: Verdict::Inconclusive(reason.into()), coverage: Coverage::default(), as_written: None, ..self }
+    }
+
+    /// This play, but without its pass if the target has not run every request.
+    pub(crate) fn if_whole(self) -> Self {
+        match self.coverage.first_omission.clone() {
+            Some(reason) if self.verdict.is_pass() => self.void(reason),
+            _ => self,
+        }
     }
 
     /// This play, if its trace had the responses of another design than the file has.

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use fencepost_bugs::KafkaRelease;
 use fencepost_fixtures::program::counted;
-use fencepost_run::{Outputs, interruption_flag, write_new_file};
+use fencepost_run::{Outputs, TestFolder, interruption_flag};
 
 use super::output::{cannot_write, report_fault};
 use super::spinner::Spinner;
@@ -115,7 +115,7 @@ fn assess(request: &Request<'_>, mut plan: Plan, subject: &dyn Subject) -> Resul
     let start = Instant::now();
     let cancelled = interruption_flag();
     let abilities = subject.abilities();
-    if abilities.plays_designs && request.mutant.is_none() {
+    if abilities.changes_rules && request.mutant.is_none() {
         plan.notes
             .push("The target is the reference, so it is compared with itself. Use --target to test yours.".into());
     }
@@ -132,7 +132,7 @@ fn assess(request: &Request<'_>, mut plan: Plan, subject: &dyn Subject) -> Resul
         hello,
         workload: plan.workloads[0],
         name: request.variant.to_owned(),
-        design: String::new(),
+        design: plan.workloads[0].design(request.variant)?.stated,
         mutant: request.mutant,
         is_thorough: false,
         truncates: false,
@@ -141,7 +141,7 @@ fn assess(request: &Request<'_>, mut plan: Plan, subject: &dyn Subject) -> Resul
     let mut judged = Vec::new();
     for workload in plan.workloads.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.workload = workload;
-        fuzzer.design = workload.design(request.variant)?.name;
+        fuzzer.design = workload.design(request.variant)?.stated;
         let count = request.count.unwrap_or(if fuzzer.has_own_cleaner() { OWN_CLEANER_SEEDS } else { SEQUENCES });
         let phase = format!("Sequences of {workload}");
         let campaign = fuzzer.run(&mut Spinner::start(&phase).seeds(&phase, request.seed, count));
@@ -154,7 +154,7 @@ fn assess(request: &Request<'_>, mut plan: Plan, subject: &dyn Subject) -> Resul
     let _ = fuzzer.target.bye();
     assessment.run.elapsed = start.elapsed();
     assessment.run.interrupted = cancelled.load(Ordering::Relaxed);
-    if !abilities.plays_designs {
+    if !abilities.changes_rules {
         let selected = request.workloads.iter().map(|workload| workload.protocol());
         let protocols: Vec<_> = selected.filter(|protocol| fuzzer.hello.protocols.contains(protocol)).collect();
         assessment.diagnosis.kips = judge_histories(&protocols, &judged);
@@ -173,10 +173,10 @@ fn result_of(request: &Request<'_>, workload: Workload, campaign: Campaign, erro
     let verdict = if let Some(Difference { seed: own, original_steps, trace, verdict, .. }) = differences.pop() {
         (id, seed) = (trace.header().id.clone(), own);
         summary.extend([format!("; seed {seed} differs after "), counted(original_steps, "operation", "operations")]);
-        let path = request.out.join(format!("fuzz-{workload}-{seed}.yaml"));
-        match write_new_file(&path, &trace.to_yaml().expect("a trace can be written as YAML")) {
+        let stem = format!("fuzz-{workload}-{seed}");
+        match TestFolder::open(request.out).and_then(|folder| folder.save_trace(&stem, &trace)) {
             Ok(saved) => summary = format!("{summary}, and is saved as {}", saved.display()),
-            Err(error) => errors.push(cannot_write(&path, &error)),
+            Err(error) => errors.push(format!("cannot write {error}")),
         }
         verdict
     } else if !agreed.is_empty() {

@@ -27,6 +27,9 @@ pub(crate) type Open<'a> = &'a dyn Fn() -> Result<Box<dyn Subject>, String>;
 /// Closes the subject, and enters what the run has learned about it outside any test.
 fn close(subject: Box<dyn Subject>, result: Result<Assessment, String>) -> Result<Assessment, Vec<String>> {
     let account = subject.close();
+    for exception in &account.exceptions {
+        exception.print();
+    }
     match result {
         Ok(mut assessment) => {
             assessment.errors.extend(account.faults.into_iter().map(report_fault));

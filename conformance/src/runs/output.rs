@@ -17,17 +17,9 @@ pub(crate) fn fail(message: impl std::fmt::Display) -> Exit {
     Exit::Broken
 }
 
-/// Passes on the end of a failed program's standard error.
-pub(crate) fn print_standard_error(text: &str) {
-    if !text.is_empty() {
-        let indented = printable_lines(text).replace('\n', "\n  ");
-        let _ = writeln!(io::stderr(), "The target's standard error ends with:\n  {indented}");
-    }
-}
-
-/// Passes on the standard error of a fault that ends the run, and returns the message for the reports.
+/// Prints the free text of a fault that ends the run, and returns the message for the reports.
 pub(crate) fn report_fault(fault: Fault) -> String {
-    print_standard_error(&fault.standard_error);
+    fault.free_text.print();
     fault.message
 }
 

@@ -8,7 +8,7 @@ use clap::ValueEnum;
 use fencepost_run::ledger::Conclusion;
 use fencepost_run::{Outputs, interruption_flag, lock_folder_of, with_checksum, write_interim_report, write_report};
 
-use super::output::{cannot_write, color, fail, print, print_standard_error, refuse_text};
+use super::output::{cannot_write, color, fail, print, refuse_text};
 use crate::assessment::{Assessment, some_ids};
 use crate::replay::expectations::{Entry, Expectations, TargetRecord};
 use crate::report::terminal::Style;
@@ -183,8 +183,10 @@ pub(crate) fn render(format: Format, assessment: &Assessment, verbose: bool) -> 
 fn report(reports: &Reports<'_>, files: &[(&Path, Format)], mut assessment: Assessment) -> Conclusion {
     let render = |format, assessment: &Assessment| render(format, assessment, reports.verbose);
     let breakdowns = assessment.run.results.iter().filter_map(|result| result.verdict().breakdown());
-    let texts: BTreeSet<_> = breakdowns.map(|breakdown| breakdown.fault.standard_error.as_str()).collect();
-    texts.into_iter().for_each(print_standard_error);
+    let texts: BTreeSet<_> = breakdowns.map(|breakdown| &breakdown.fault.free_text).collect();
+    for text in texts {
+        text.print();
+    }
     let known_errors = assessment.errors.len();
     let mut written = Vec::new();
     for &(path, format) in files {

@@ -1,7 +1,7 @@
 //! Decides whether an outcome passes, and explains one that does not.
 
-use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
+use fencepost_fixtures::{Design, Protocol};
 use fencepost_reference::client::message::Question;
 use fencepost_reference::client::rules::{Confirmation, Detection, Rules};
 
@@ -19,7 +19,7 @@ use crate::replay::design::Choice;
 use crate::replay::presence::Sign;
 use crate::replay::reason::Reason;
 use crate::replay::verdict::{Failure, PastStep, Verdict};
-use crate::targets::Place;
+use crate::targets::{Place, Settings};
 
 pub struct Judgement {
     pub verdict: Verdict,
@@ -85,8 +85,8 @@ pub fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<Strin
     if shares(&fixed) {
         return passed(Verdict::Passed, "; the fixed variant cannot avoid this either");
     }
-    let design = Choice::new(Some(variant), &[]).design(Protocol::Consumer).expect("the command has checked it").name;
-    let release = rules::of(Some(&design), None).expect("a valid design");
+    let design = Choice::new(Some(variant), &[]).design(Protocol::Consumer).expect("the command has checked it");
+    let release = rules::of(design.alone()).expect("a valid design");
     if shares(&simulate(script, release)) {
         let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..release });
         let bug = if without_s15.outcome == *outcome { format!("of {variant}") } else { "S15".to_owned() };
@@ -114,7 +114,7 @@ pub fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<Strin
 
 /// `None` unless the play harms a consumer that does not validate its position, and none that follows KIP-320.
 pub(super) fn sign_of_kip_320(script: &Script, play: &Play, verdict: &Verdict) -> Option<Sign> {
-    let kip_320 = rules::of(Some("kip-320"), None).expect("a consumer variant");
+    let kip_320 = rules::of(Settings::of(&Design::variant("kip-320"))).expect("a consumer variant");
     let without = simulate(script, Rules { detection: Detection::None, ..kip_320 }).outcome;
     let misses_truncation = matches!(without, PlayResult::Skipped(_) | PlayResult::TruncationNotReported(_));
     if !misses_truncation || !simulate(script, kip_320).outcome.is_safe() {

@@ -15,7 +15,7 @@ use crate::replay::document::replay_document;
 use crate::replay::verdict::Replay;
 use crate::targets::driver::{Driver, DriverCommand};
 use crate::targets::implementation::Implementation;
-use crate::targets::{Abilities, Fault, Hello, Live, Settings};
+use crate::targets::{Abilities, Fault, FreeText, Hello, Live, Settings};
 
 pub trait Subject: Sync {
     fn abilities(&self) -> Abilities;
@@ -84,6 +84,8 @@ pub struct Account {
     pub(crate) skipped: BTreeSet<String>,
     /// The reasons why the results cannot be trusted, such as a driver that has stopped working.
     pub(crate) faults: Vec<Fault>,
+    /// The first exceptions that the subject has sent.
+    pub(crate) exceptions: Vec<FreeText>,
     /// A warning about what the run could not remove.
     pub(crate) leftovers: Option<String>,
 }
@@ -93,7 +95,7 @@ pub struct BuiltIn;
 
 impl Subject for BuiltIn {
     fn abilities(&self) -> Abilities {
-        Abilities { plays_designs: true, ..Abilities::DRIVER }
+        Abilities { changes_rules: true, ..Abilities::DRIVER }
     }
 
     fn launch(&self) -> Result<Box<dyn Implementation + '_>, Fault> {
@@ -117,6 +119,7 @@ impl Subject for DriverCommand {
 
     fn close(self: Box<Self>) -> Account {
         let journal = self.journal();
-        Account { skipped: journal.skipped(), faults: Vec::from_iter(journal.fault()), leftovers: None }
+        let faults = Vec::from_iter(journal.fault());
+        Account { skipped: journal.skipped(), faults, exceptions: journal.exceptions(), leftovers: None }
     }
 }

@@ -11,13 +11,13 @@ pub struct Abilities {
     pub(crate) is_driven: bool,
     /// False if it runs only the brokers' steps of a consumer's trace. No variant changes those.
     pub(crate) runs_consumer: bool,
-    /// True if it can run any design, with single rules changed and several bugs planted.
-    pub(crate) plays_designs: bool,
+    /// True if it runs all of a design: its changed rules and all its mutants. Any other runs only the closest variant.
+    pub(crate) changes_rules: bool,
 }
 
 impl Abilities {
     pub(crate) const DRIVER: Self =
-        Self { kind: TargetKind::Driver, is_driven: true, runs_consumer: true, plays_designs: false };
+        Self { kind: TargetKind::Driver, is_driven: true, runs_consumer: true, changes_rules: false };
     /// An unmodified consumer under `serve`.
     pub(crate) const CLIENT: Self = Self { kind: TargetKind::Client, is_driven: false, ..Self::DRIVER };
 }

@@ -177,3 +177,19 @@ fn work_in_show_and_in_a_list(name: &str) {
         sandbox.run(&format!("fencepost-conformance replay {name} --variant 4.4 --expect list.yaml {flag}"), 0);
     }
 }
+
+/// `conformance/drivers/kafka/finding --expect-fixed` rests on this, if a finding has no trace of the fixed behaviour.
+#[test]
+fn a_finding_with_a_lone_trace_is_absent_from_kafka_with_only_its_fix() {
+    let is_lone = |bug: &&Bug| bug.reproduce.iter().any(|words| words.len() == 2 && words[0] == "trace");
+    let findings: Vec<_> = Bug::findings().filter(is_lone).collect();
+    assert!(findings.len() > 10);
+    for finding in findings {
+        let kafka = if finding.protocol == "consumer" { "kip-320" } else { "kafka-4.4" };
+        let (key, value) = finding.rule.expect("the finding has a fix");
+        let target = crate::reference_driver::target(&format!("{kafka}:rule.{key}={value}"), &serde_json::json!({}));
+        let command = format!("fencepost-conformance replay {} {target} --format json || true", finding.name);
+        let report: serde_json::Value = serde_json::from_str(&Sandbox::new().run(&command, 0)).unwrap();
+        assert_eq!(report["bugs"][0]["result"], "absent", "{}", finding.name);
+    }
+}

@@ -68,11 +68,11 @@ fn a_release_from_before_a_finding_is_not_blamed_for_it() {
 #[test]
 fn a_target_that_cannot_play_the_twin_gets_another_command() {
     let twin = "fencing/kip-1251-twin.yaml";
-    assert_contains(&replay(twin, "kafka-4.4", &json!({ "kinds": ["function"] }), 2), "conformance test`");
+    assert_contains(&replay(twin, "kafka-4.4", &json!({ "kinds": ["function"] }), 2), "conformance test KIP-1251`");
     let other = json!({ "protocols": ["compaction"] });
     assert_contains(&replay(twin, "kafka-4.4", &other, 2), "a driver with the protocol fencing");
     let example = format!("replay {FOLDER}/{twin} --target \"python3 $CRATE/drivers/python/coordinator.py\"");
-    assert_contains(&Sandbox::new().run(&format!("fencepost-conformance {example}"), 2), "conformance test`");
+    assert_contains(&Sandbox::new().run(&format!("fencepost-conformance {example}"), 2), "conformance test KIP-1251`");
 }
 
 #[test]

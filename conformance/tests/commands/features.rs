@@ -113,7 +113,7 @@ fn a_target_with_the_first_features_receives_no_newer_key() {
         for fixture in corpus::read_where(|id| id.starts_with(protocol.name())) {
             let (trace, mut target, mut found) = (fixture.unwrap().document, Watched::default(), BTreeSet::new());
             let header = trace.header();
-            let settings = Settings { variant: Some(&header.variant), mutant: header.mutant.as_deref(), only: None };
+            let settings = Settings::of(&header.design);
             let verdict = replay_document(&trace, &hello, &mut target, settings).verdict;
             assert!(matches!(verdict, Verdict::Passed | Verdict::Inconclusive(_)), "{}: {verdict:?}", header.id);
             collect(&Value::Array(target.1), "command", &|key| keys.contains(key), &mut found);

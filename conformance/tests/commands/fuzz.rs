@@ -17,7 +17,10 @@ fn a_planted_mutant_is_found_shrunk_and_saved() {
         let trace = sandbox.run("cat fuzz-*.yaml", 0);
         assert!(trace.matches("- do:").count() <= max_steps, "{trace}");
         sandbox.run("fencepost-conformance replay fuzz-*.yaml", 0);
-        sandbox.write("planted.yaml", &format!("{trace}mutant: {mutant}\n"));
+        sandbox.write(
+            "planted.yaml",
+            &trace.replace("{variant: kafka-4.4}", &format!("{{variant: kafka-4.4, mutants: [{mutant}]}}")),
+        );
         sandbox.run("fencepost-conformance replay planted.yaml", 1);
     }
 }

@@ -58,15 +58,22 @@ fn a_transcript_makes_the_driver_repeat_its_responses() {
 }
 
 #[test]
-fn a_drivers_standard_error_reaches_only_ours() {
-    let sandbox = Sandbox::new();
-    sandbox
-        .write("driver.py", &COORDINATOR.replace("def leave(", "def leave(self, _): sys.exit('hunter2')\n    def x("));
-    let reports = "--json r.json --junit r.xml --markdown r.md";
-    sandbox.run(&format!("{TEST} --count 1 --target 'python3 driver.py' {reports} >out 2>errors"), 2);
-    assert_contains(&sandbox.read("errors"), "hunter2");
-    for file in ["out", "r.json", "r.xml", "r.md"] {
-        assert_contains(&sandbox.read(file), "the driver exited");
-        assert!(!sandbox.read(file).contains("hunter2"), "{file}");
+fn a_drivers_free_text_reaches_only_our_standard_error() {
+    for (command, exit, mistake) in [
+        ("test --count 1", 2, "sys.exit('hunter2')"),
+        ("test --count 1", 2, "print('connecting to hunter2', flush=True)"),
+        ("test --count 1", 1, r"raise KafkaError('UNKNOWN_SERVER_ERROR\nno route to hunter2')"),
+        ("test --count 1", 1, "raise KafkaError('no route to hunter2')"),
+        ("replay fencing/fetch/no-group", 1, r"raise KafkaError('UNKNOWN_SERVER_ERROR\nhunter2')"),
+        ("replay fencing/fetch/no-group", 2, r#"print('{"hunter2": 1}', flush=True)"#),
+        ("replay fencing/fetch/no-group", 2, r"sys.stdout.buffer.write(b'\xff hunter2\n')"),
+    ] {
+        let sandbox = Sandbox::new();
+        let fetch = format!("def fetch(self, _): {mistake}\n    def x(");
+        sandbox.write("driver.py", &COORDINATOR.replace("def fetch(", &fetch));
+        let flags = "--target 'python3 driver.py' --json r.json --junit r.xml --markdown r.md";
+        sandbox.run(&format!("fencepost-conformance {command} {flags} >out 2>errors"), exit);
+        assert_contains(&sandbox.read("errors"), "hunter2");
+        assert_eq!(sandbox.run("grep -rl hunter2 . | sort", 0), "./driver.py\n./errors\n", "{mistake}");
     }
 }

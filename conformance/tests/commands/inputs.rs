@@ -66,14 +66,15 @@ fn verify_log_finds_the_checkpoints_from_inside_the_partition() {
 fn an_unknown_mutant_is_an_error() {
     let sandbox = Sandbox::new();
     for protocol in ["fencing", "compaction", "replication", "consumer"] {
-        let trace = format!("(cat \"$CRATE/../fixtures/tests/examples/{protocol}.yaml\"; echo 'mutant: typo')");
+        let trace =
+            format!("sed '/^design/s/}}/, mutants: [typo]}}/' \"$CRATE/../fixtures/tests/examples/{protocol}.yaml\"");
         assert_contains(&sandbox.run(&format!("{trace} | fencepost-conformance replay -"), 2), "no mutant `typo`");
     }
 }
 
 #[test]
 fn a_mutant_that_only_the_model_has_still_replays() {
-    let trace = "(cat \"$CRATE/../fixtures/tests/examples/replication.yaml\"; echo 'mutant: no-elr')";
+    let trace = "sed '/^design/s/}/, mutants: [no-elr]}/' \"$CRATE/../fixtures/tests/examples/replication.yaml\"";
     assert_contains(&Sandbox::new().run(&format!("{trace} | fencepost-conformance replay -"), 0), "1 passed");
 }
 
@@ -99,7 +100,8 @@ fn the_reference_applies_the_rules_that_a_trace_was_made_with() {
         ("commit_check=lenient", 2, "unknown variant `lenient`"),
         ("colour=red", 2, "fencing has no rule `colour`"),
     ] {
-        sandbox.run(&format!("sed 's/configuration: .*/&:rule.{rule}/' my-trace.yaml > own.yaml"), 0);
+        let rules = format!("variant: kafka-4.3, rules: {{{}}}", rule.replace('=', ": "));
+        sandbox.write("own.yaml", &sandbox.read("my-trace.yaml").replace("variant: kafka-4.3", &rules));
         for arguments in ["own.yaml".to_owned(), format!("my-trace.yaml --variant kafka-4.3:rule.{rule}")] {
             assert_contains(&sandbox.run(&format!("fencepost-conformance replay {arguments}"), exit), part);
         }

@@ -41,5 +41,6 @@ mod serve;
 mod serve_group;
 mod test_command;
 mod test_judges;
+mod trace_laws;
 mod verdicts;
 mod verify_log;

@@ -50,6 +50,12 @@ fn with_result(result: &str, bugs: &[&PlantedBug], target: &str) -> BTreeSet<Str
     all.iter().filter(|bug| bug["result"] == result).map(|bug| bug["name"].as_str().unwrap().to_owned()).collect()
 }
 
+fn name_of(design: &fencepost_fixtures::Design) -> String {
+    let mutants = design.mutants.iter().map(|mutant| format!("+{mutant}"));
+    let rules = design.rules.iter().map(|(key, value)| format!(":rule.{key}={value}"));
+    [design.base.name().to_owned()].into_iter().chain(mutants).chain(rules).collect()
+}
+
 fn assert_only_the_planted_bug_is_present(bugs: impl Iterator<Item = PlantedBug>) {
     let (all, mut wrong) = (planted_bugs(), Vec::new());
     for bug in bugs {
@@ -58,14 +64,14 @@ fn assert_only_the_planted_bug_is_present(bugs: impl Iterator<Item = PlantedBug>
         // Their other traces pass, which can only clear them. So a sample makes this test faster, and no easier.
         let played = &some_traces(&suspects) | &bug.traces;
         let miscounts = MISCOUNTS.contains(&bug.name);
-        let design = bug.design.clone() + if miscounts { MISCOUNTING } else { "" };
+        let design = name_of(&bug.design) + if miscounts { MISCOUNTING } else { "" };
         let target = skipping_target(&design, &json!({}), move |id, _| !played.contains(id));
         let present = with_result("present", &suspects, &target);
         let is_right = |other: &&PlantedBug| {
             let pair = [bug.name, other.name];
             // The fixed variant has a few bugs before any is planted.
             let is_miscount = ["size-counted-twice", "counted-in-both-tiers"].contains(&other.name);
-            let is_in_base = !other.design.contains(':') || (miscounts && is_miscount);
+            let is_in_base = other.design.as_variant().is_some() || (miscounts && is_miscount);
             other.name == bug.name
                 || is_in_base
                 || IMPLIED.contains(&pair)
@@ -87,7 +93,7 @@ fn another_miscount_is_not_taken_for_an_outdated_upload_offset() {
     for bug in all.iter().filter(|bug| MISCOUNTS.contains(&bug.name)) {
         // With both mistakes in one step, the finding may stay undecided.
         for (rules, wrong) in [(":rule.counts_offsets_once=false", "present"), (MISCOUNTING, "absent")] {
-            let design = bug.design.clone() + rules;
+            let design = name_of(&bug.design) + rules;
             assert!(with_result(wrong, &finding, &target(&design, &json!({}))).is_empty(), "{design}: {wrong}");
         }
     }
@@ -143,17 +149,17 @@ fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
 #[ignore = "runs in the release pass"]
 fn a_bug_is_absent_from_the_fixed_variant_unless_that_skips_its_operation() {
     let (mut all, mut wrong) = (planted_bugs(), Vec::new());
-    let key = |bug: &PlantedBug| (bug.model, bug.fixed.clone(), operations_of(bug));
+    let key = |bug: &PlantedBug| (bug.model, name_of(&bug.fixed), operations_of(bug));
     all.sort_by_key(key);
     for bugs in sample(all.chunk_by(|one, other| key(one) == key(other)), 6) {
         let (bugs, first) = (Vec::from_iter(bugs), &bugs[0]);
         let hello = json!({ "kinds": ["wire", "state"] });
         let played = some_traces(&bugs);
-        let whole = skipping_target(&first.fixed, &json!({}), move |id, _| !played.contains(id));
+        let whole = skipping_target(&name_of(&first.fixed), &json!({}), move |id, _| !played.contains(id));
         let absent = with_result("absent", &bugs, &whole);
         let operations = operations_of(first);
         let skips = move |_: &str, operation: &Value| operations.iter().any(|key| operation.get(key).is_some());
-        let skipped = with_result("absent", &bugs, &skipping_target(&first.fixed, &hello, skips));
+        let skipped = with_result("absent", &bugs, &skipping_target(&name_of(&first.fixed), &hello, skips));
         for PlantedBug { name, .. } in bugs {
             wrong
                 .extend((absent.contains(*name) == UNDECIDABLE.contains(name)).then(|| format!("{name} with its fix")));

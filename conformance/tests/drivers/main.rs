@@ -54,7 +54,7 @@ fn main() {
         fault("a_driver_that_answers_the_wrong_step", "wrong-step", FaultKind::WrongStep, "answered step 99"),
         fault("a_driver_that_answers_another_trace", "wrong-trace", FaultKind::WrongStep, "of fencing/other"),
         fault("a_driver_that_answers_twice", "twice", FaultKind::WrongStep, "exactly one answer"),
-        fault("a_driver_that_says_it_is_broken", "broken", FaultKind::Broken, "out of cheese"),
+        fault("a_driver_that_says_it_is_broken", "broken", FaultKind::Broken, "reported an internal error"),
         Trial::test("the_children_of_a_driver_are_killed_with_it", grandchildren_end),
         Trial::test("ctrl_c_ends_the_run_as_cut_short_and_leaves_no_process", ctrl_c),
         Trial::test("a_suite_that_compares_nothing_fails", suite::fails_without_comparisons),

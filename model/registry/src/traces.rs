@@ -2,7 +2,7 @@
 
 use std::marker::PhantomData;
 
-use fencepost_fixtures::trace::{Header, Origin, Protocol};
+use fencepost_fixtures::trace::{Header, Origin, Protocol, Role};
 use fencepost_fixtures::{Document, KafkaError};
 
 use super::ModelInstance;
@@ -15,8 +15,8 @@ use fencepost_engine::world::World;
 ///
 /// A protocol without traces uses the defaults. Exporting a trace then fails, and all other commands work.
 ///
-/// The caller passes a header with the trace's id, title, protocol, origin and citations. The model adds the variant, the
-/// mutant, `holds_for` and the decisive step.
+/// The caller passes a header with the trace's id, title, protocol, design, origin and citations. The model renames
+/// the design's variant and mutant, and adds `holds_for` and the decisive step.
 ///
 /// A protocol implements this for itself. The built-in ones have separate types for it in `fencepost-model`, which is quick to
 /// compile because it is not optimised.
@@ -45,8 +45,8 @@ pub trait Exported<P: Catalogue = Self> {
     fn twin(header: Header, goal: &Goal, world: &World<P>, walk: &Walk<P>) -> Result<Document, String> {
         Self::trace(header, Some(goal), world, walk)
     }
-    /// The trace of a counterexample's steps in `fixed`, which is any other design with the same bounds. `header` has the
-    /// origin of a path in that design. `None` if no trace has those steps, or if the results are the same.
+    /// The trace of a counterexample's steps in `fixed`, which is any other design with the same bounds. `header` is that
+    /// of a path in that design. `None` if no trace has those steps, or if the results are the same.
     fn twin_in(
         fixed: &World<P>,
         header: Header,
@@ -137,7 +137,7 @@ impl<P: Catalogue, E> Bound<'_, P, E> {
 impl<P: Catalogue, E: Exported<P>> Exporter for Bound<'_, P, E> {
     fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
         let (world, states) = self.walked(path)?;
-        Ok(E::trace(of_goal(E::TRACES, goal, path)?, Some(goal), &world, &states)?)
+        Ok(with_role(E::trace(of_goal(E::TRACES, goal, path)?, Some(goal), &world, &states)?))
     }
 
     fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
@@ -152,7 +152,9 @@ impl<P: Catalogue, E: Exported<P>> Exporter for Bound<'_, P, E> {
         let header = of_twin_in(E::TRACES, fixed.name(), goal, path)?;
         let mut twin = E::twin_in(&World::new(other.clone()), header, goal, &world, &states)?;
         if let Some(twin) = &mut twin {
-            twin.header_mut().origin = Origin::Twin { of: goal.id.clone(), configuration: fixed.name().to_owned() };
+            let header = twin.header_mut();
+            header.role = Role::Twin(goal.id.clone());
+            header.origin = Origin::Twin { of: goal.id.clone(), configuration: fixed.name().to_owned() };
         }
         Ok(twin)
     }
@@ -165,7 +167,8 @@ impl<P: Catalogue, E: Exported<P>> Exporter for Bound<'_, P, E> {
     fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError> {
         let path = self.instance.random_path(seed, number, depth);
         let (world, states) = self.walked(&path)?;
-        Ok(E::trace(of_random_path(E::TRACES, self.instance.name(), seed, number, &path)?, None, &world, &states)?)
+        let header = of_random_path(E::TRACES, self.instance.name(), seed, number, &path)?;
+        Ok(with_role(E::trace(header, None, &world, &states)?))
     }
 
     fn passes_trace(&self, trace: &Document) -> Option<bool> {
@@ -181,11 +184,19 @@ impl<P: Catalogue, E: Exported<P>> Exporter for Bound<'_, P, E> {
     }
 }
 
+/// A path that the fixed variant would answer otherwise records a bug.
+fn with_role(mut trace: Document) -> Document {
+    let header = trace.header_mut();
+    header.role = if header.holds_for_fixed_variant() { Role::Test } else { Role::Bug };
+    trace
+}
+
+/// The header of a run of the `configuration`.
+///
 /// An id starts with the trace's protocol. An id that derives from a configuration's name gets that prefix if it lacks it.
-fn header(protocol: Protocol, id: &str, title: String, origin: Origin, rests_on: &[String]) -> Result<Header, String> {
+fn header(protocol: Protocol, id: &str, title: String, configuration: &str, origin: Origin) -> Result<Header, String> {
     let id = format!("{protocol}/{}", id.trim_prefix(&format!("{protocol}/"))).parse()?;
-    let (variant, holds_for, rests_on) = (String::new(), Vec::new(), rests_on.to_vec());
-    Ok(Header { id, title, protocol, variant, mutant: None, holds_for, origin, twin: None, rests_on, decisive: None })
+    Ok(Header::new(id, title, protocol, configuration.parse()?, origin))
 }
 
 fn of_goal(protocol: Protocol, goal: &Goal, path: &Indices) -> Result<Header, String> {
@@ -194,28 +205,29 @@ fn of_goal(protocol: Protocol, goal: &Goal, path: &Indices) -> Result<Header, St
         Aim::Violation(property) => Origin::Counterexample { property: (*property).to_owned(), configuration, path },
         Aim::Label(labels) => Origin::Coverage { goal: labels.join(" + "), configuration, path },
     };
-    Ok(Header {
-        twin: goal.twin.clone(),
-        ..header(protocol, goal.id.as_str(), goal.title.clone(), origin, &goal.rests_on)?
-    })
+    let header = header(protocol, goal.id.as_str(), goal.title.clone(), &goal.configuration, origin)?;
+    Ok(Header { twin: goal.twin.clone(), rests_on: goal.rests_on.clone(), ..header })
 }
 
 fn of_twin(protocol: Protocol, goal: &Goal) -> Result<Header, String> {
     let configuration = Name { mutant: None, ..Name::of(&goal.configuration) }.to_string();
-    let origin = Origin::Twin { of: goal.id.clone(), configuration };
-    header(protocol, twin_id(goal)?, format!("{}: the correct responses", goal.title), origin, &goal.rests_on)
+    let origin = Origin::Twin { of: goal.id.clone(), configuration: configuration.clone() };
+    let title = format!("{}: the correct responses", goal.title);
+    let header = header(protocol, twin_id(goal)?, title, &configuration, origin)?;
+    Ok(Header { role: Role::Twin(goal.id.clone()), rests_on: goal.rests_on.clone(), ..header })
 }
 
-/// The origin is a path in the configuration `fixed`, because a twin's origin selects the responses of the fixed variant.
+/// This is the header of a path in the configuration `fixed`, because a model gives a twin the fixed variant's responses.
 fn of_twin_in(protocol: Protocol, fixed: &str, goal: &Goal, path: &Indices) -> Result<Header, String> {
     let origin = Origin::Coverage { goal: String::new(), configuration: fixed.to_owned(), path: path.to_string() };
-    header(protocol, twin_id(goal)?, format!("With the fix: {}", goal.title), origin, &goal.rests_on)
+    let header = header(protocol, twin_id(goal)?, format!("With the fix: {}", goal.title), fixed, origin)?;
+    Ok(Header { rests_on: goal.rests_on.clone(), ..header })
 }
 
 fn of_random_path(protocol: Protocol, name: &str, seed: u64, number: u64, path: &Indices) -> Result<Header, String> {
     let id = format!("{}/seed-{seed}/behaviour-{number}", trace_id_prefix(name));
     let origin = Origin::Simulation { configuration: name.to_owned(), seed, behaviour: number, path: path.to_string() };
-    header(protocol, &id, format!("Behaviour {number} of seed {seed}"), origin, &[])
+    header(protocol, &id, format!("Behaviour {number} of seed {seed}"), name, origin)
 }
 
 fn twin_id(goal: &Goal) -> Result<&str, String> {

@@ -6,6 +6,7 @@
 use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::{Aim, Goal};
 use fencepost_fixtures::program::printable;
+use fencepost_fixtures::trace::Role;
 use fencepost_fixtures::{Document, reader};
 use fencepost_registry::ModelInstance;
 use fencepost_registry::baseline::Unpatched;
@@ -82,6 +83,7 @@ impl Harm<'_> {
         let header = trace.header_mut();
         header.id = format!("{}/review/{}", header.protocol, self.name).parse()?;
         header.title.clone_from(&self.title);
+        header.role = Role::Test;
         if self.passes(&trace, &path)? {
             return Err("the change alters no response or state that a trace of those steps has".to_owned());
         }

@@ -115,7 +115,7 @@ pub fn source_of(file: &Path, header: &Header) -> Result<Source, StoredError> {
 fn with_withdrawn_mutant(configuration: &str, header: &Header) -> String {
     let is_lost = |bug: &&Bug| {
         bug.is_withdrawn()
-            && bug.traced_mutant() == header.mutant.as_deref()
+            && bug.traced_mutant() == header.design.mutants.first().map(String::as_str)
             && !configuration.contains('+')
             && !configuration.contains(&bug.key())
     };
@@ -163,11 +163,18 @@ pub(crate) fn bug_yaml(named: &NamedBug, shortest: &Violation, registry: &Regist
     let header = trace.header_mut();
     if let Some((bug, release)) = in_release {
         header.rests_on = vec![format!("{} in Kafka {release}", bug.name)];
-        header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
+        name_mutant(header, bug);
     } else if let Some(bug) = named.past().filter(|bug| bug.is_withdrawn()) {
         header.rests_on = vec![bug.run_name()];
     }
     trace.to_yaml().map_err(|error| RenderError::Trace(error.message))
+}
+
+/// Names the bug's own mutant in its trace, because a driver gets only one of a release's.
+pub(crate) fn name_mutant(header: &mut Header, bug: &Bug) {
+    if let Some(mutant) = bug.traced_mutant() {
+        header.design.mutants = vec![mutant.to_owned()];
+    }
 }
 
 /// The trace's id derives from the configuration `named`.

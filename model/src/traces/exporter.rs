@@ -4,10 +4,10 @@ use fencepost_engine::harness::goal_list;
 use fencepost_engine::protocol::{Catalogue, Goal, Walk};
 use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::World;
-use fencepost_fixtures::Document;
-use fencepost_fixtures::TraceId;
+use fencepost_fixtures::design::Base;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Trace, Vocabulary};
 use fencepost_fixtures::variants::{self, Variant};
+use fencepost_fixtures::{Document, TraceId};
 use fencepost_registry::traces::Exported;
 
 /// The body of a trace, with the variants that pass it.
@@ -52,8 +52,9 @@ impl<V: Vocabulary> Rendered<V> {
         if matches!(header.origin, Origin::Simulation { .. }) {
             header.rests_on = vec![design.kip.to_owned()];
         }
-        variant_name::<V>(design, configuration(&header.origin)).clone_into(&mut header.variant);
-        (header.mutant, header.decisive) = (design.mutant.map(str::to_owned), Some(self.behaviour.steps.len()));
+        let variant = variant_name::<V>(design, header.design.base.name()).to_owned();
+        header.design.rename(&variant, design.mutant);
+        header.decisive = Some(self.behaviour.steps.len());
         self.with_header(header)
     }
 
@@ -68,24 +69,11 @@ impl<V: Vocabulary> Rendered<V> {
     }
 }
 
-/// The variant in the configuration's name, unless changed rules have turned it into another one. A release stands for its
-/// closest variant.
-fn variant_name<'a, V: Vocabulary>(design: &Design<'_>, configuration: &'a str) -> &'a str {
-    let named = configuration.split(['/', '+']).nth(1).unwrap_or(configuration);
+/// The `named` variant, unless changed rules have turned it into another one.
+fn variant_name<'a, V: Vocabulary>(design: &Design<'_>, named: &'a str) -> &'a str {
     let named = fencepost_bugs::resolve(V::PROTOCOL, named).map_or(named, |closest| closest.name);
     let matching = variants::of(V::PROTOCOL).filter(|variant| (design.has_rules_of)(variant));
     matching.map(|variant| variant.name).min_by_key(|name| *name != named).unwrap_or(named)
-}
-
-/// The configuration whose path a trace has.
-pub(crate) fn configuration(origin: &Origin) -> &str {
-    match origin {
-        Origin::Counterexample { configuration, .. }
-        | Origin::Coverage { configuration, .. }
-        | Origin::Twin { configuration, .. }
-        | Origin::Simulation { configuration, .. } => configuration,
-        _ => unreachable!("a model exports no other trace"),
-    }
 }
 
 /// Implements [`Exported::twin`]. `repeat` takes the counterexample's choices in the fixed variant, and returns `None` if the
@@ -105,8 +93,9 @@ pub(crate) fn twin<P: Catalogue>(
         .ok_or("the fixed variant behaves the same, so a twin would show nothing")?;
     // The header names the fixed variant and no mutant. A fencing trace may still have a faulty client, but the header
     // describes only the coordinator.
-    let header = twin.header_mut();
-    (header.variant, header.mutant) = (variant.to_owned(), None);
+    let design = &mut twin.header_mut().design;
+    design.base = Base::Variant(variant.to_owned());
+    design.mutants.clear();
     Ok(twin)
 }
 

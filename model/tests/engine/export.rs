@@ -267,8 +267,8 @@ fn the_check_ignores_citations_and_the_schema_number_but_not_the_title() {
     let directory = exported();
     let file = trace(directory.path(), "refused");
     let text = fs::read_to_string(&file).expect("a file");
-    assert!(text.contains("schema: 1") && text.contains("a toy"), "{text}");
-    let stored = text.replace("schema: 1", "schema: 0").replace("a toy", "another page");
+    assert!(text.contains("schema: 2") && text.contains("a toy"), "{text}");
+    let stored = text.replace("a toy", "another page");
     fs::write(&file, &stored).expect("written");
     assert_eq!(check(directory.path()).faults, Vec::<String>::new());
 

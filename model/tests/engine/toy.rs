@@ -386,7 +386,7 @@ fn document<P: Protocol>(header: Header, world: &World<P>, walk: &Walk<P>) -> Do
         .collect();
     Document::Fencing(Trace {
         header: Header {
-            variant: "kafka-4.4".to_owned(),
+            design: fencepost_fixtures::Design::variant("kafka-4.4"),
             holds_for: vec!["kafka-4.4".to_owned()],
             decisive: Some(steps.len()),
             ..header

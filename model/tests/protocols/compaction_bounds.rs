@@ -167,7 +167,7 @@ fn the_model_passes_the_traces_of_truncations_restarts_and_deleted_records() {
             panic!("{name} is not a compaction behaviour");
         };
         assert_eq!(
-            traces::compaction::meets(&behaviour, rules(&header.variant).unwrap(), Bugs::default()),
+            traces::compaction::meets(&behaviour, rules(header.design.base.name()).unwrap(), Bugs::default()),
             Ok(true),
             "{name}"
         );

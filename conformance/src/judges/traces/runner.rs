@@ -3,7 +3,6 @@
 //! Results are in the order of the traces. An instance that crashes or hangs fails only its current trace: the worker
 //! discards it and starts a new one.
 
-use std::borrow::Cow;
 use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock, PoisonError};
@@ -16,10 +15,10 @@ use crate::pool;
 use crate::protocols::panics::watch;
 use crate::replay::result::{Run, TraceResult};
 use crate::replay::verdict::{Replay, Verdict};
-use crate::subjects::{Instances, Subject};
+use crate::subjects::{Instance, Instances, Subject};
 use crate::sync::lock;
 use crate::targets::implementation::Implementation;
-use crate::targets::{Fault, FaultKind, Hello};
+use crate::targets::{Fault, FaultKind};
 
 /// How many failures of the target itself, with no compared trace between them, stop the run.
 const FAULTS_LIMIT: usize = 5;
@@ -37,23 +36,23 @@ pub struct Options<'a> {
 }
 
 /// Yields further traces. It returns `Pending` after a short wait, so that the runner can check for cancellation.
-type Stream<'a> = &'a mut (dyn FnMut() -> Poll<Option<Document>> + Send);
+type Stream<'a, T> = &'a mut (dyn FnMut() -> Poll<Option<T>> + Send);
 
 /// Replays one trace on an implementation and decides its verdict.
-pub type Judge<'a> = &'a (dyn Fn(&Document, &Hello, &mut dyn Implementation) -> Replay + Sync);
+pub type Judge<'a, T> = &'a (dyn Fn(&T, &mut dyn Implementation) -> Replay + Sync);
 
-/// Replays `traces` and then those of `stream`. Of a streamed trace only the result is kept. Returns an error only if
-/// the first instance fails to start or to respond to `hello`.
-pub fn run_with_stream(
-    traces: &[&Document],
-    stream: Stream<'_>,
-    subject: &dyn Subject,
-    judge: Judge<'_>,
+/// Replays `traces` and then those of `stream`. Of a streamed trace only the result is kept. `first` is a running instance
+/// of the subject.
+pub fn run_with_stream<'s, T: AsRef<Document> + Send + Sync>(
+    traces: &[T],
+    stream: Stream<'_, T>,
+    subject: &'s dyn Subject,
+    first: Instance<'s>,
+    judge: Judge<'_, T>,
     options: &Options<'_>,
-) -> Result<Run, Fault> {
+) -> Run {
     let begin = Instant::now();
     let instances = Instances::new(subject);
-    let first = instances.take()?;
     let hello = first.hello.clone();
     instances.put_back(first);
     let shared = Shared {
@@ -63,25 +62,27 @@ pub fn run_with_stream(
         faults: AtomicUsize::new(0),
         streamed_failures: AtomicUsize::new(0),
         gave_up: OnceLock::new(),
-        results: Mutex::new(traces.iter().map(|trace| TraceResult::not_run(trace)).collect()),
+        results: Mutex::new(traces.iter().map(|trace| TraceResult::not_run(trace.as_ref())).collect()),
     };
-    let streamed = std::iter::from_fn(|| shared.next_of(stream)).map(Cow::Owned);
-    let all = traces.iter().copied().map(Cow::Borrowed).chain(streamed).take_while(|_| shared.is_running());
-    pool::for_each(options.jobs, all.enumerate(), |(index, trace)| shared.play(index, &trace, &instances));
+    let streamed = std::iter::from_fn(|| shared.next_of(stream)).map(Some);
+    let all = traces.iter().map(|_| None).chain(streamed).take_while(|_| shared.is_running());
+    pool::for_each(options.jobs, all.enumerate(), |(index, streamed)| {
+        shared.play(index, streamed.as_ref().unwrap_or_else(|| &traces[index]), &instances)
+    });
     drop(instances);
-    Ok(Run {
+    Run {
         hello,
         results: shared.results.into_inner().unwrap_or_else(PoisonError::into_inner),
         elapsed: begin.elapsed(),
         interrupted: options.cancelled.load(Ordering::Relaxed),
         gave_up: shared.gave_up.into_inner(),
-    })
+    }
 }
 
-struct Shared<'a> {
+struct Shared<'a, T> {
     /// The number of traces that do not come from the stream.
     stored: usize,
-    judge: Judge<'a>,
+    judge: Judge<'a, T>,
     options: &'a Options<'a>,
     faults: AtomicUsize,
     streamed_failures: AtomicUsize,
@@ -89,26 +90,26 @@ struct Shared<'a> {
     results: Mutex<Vec<TraceResult>>,
 }
 
-impl Shared<'_> {
+impl<T: AsRef<Document>> Shared<'_, T> {
     fn is_running(&self) -> bool {
         !self.options.cancelled.load(Ordering::Relaxed) && self.gave_up.get().is_none()
     }
 
     /// Waits for the stream's next trace, and reserves its result.
-    fn next_of(&self, stream: Stream<'_>) -> Option<Document> {
+    fn next_of(&self, stream: Stream<'_, T>) -> Option<T> {
         while self.is_running() {
             if let Poll::Ready(trace) = stream() {
-                return trace.inspect(|trace| lock(&self.results).push(TraceResult::not_run(trace)));
+                return trace.inspect(|trace| lock(&self.results).push(TraceResult::not_run(trace.as_ref())));
             }
         }
         None
     }
 
-    fn play(&self, index: usize, trace: &Document, instances: &Instances<'_>) -> ControlFlow<()> {
+    fn play(&self, index: usize, trace: &T, instances: &Instances<'_>) -> ControlFlow<()> {
         let begin = Instant::now();
         let replay = match instances.take() {
             Ok(mut instance) => {
-                let replay = self.judged(trace, &instance.hello, instance.target.as_mut());
+                let replay = self.judged(trace, instance.target.as_mut());
                 if replay.verdict.breakdown().is_none() {
                     instances.put_back(instance);
                 }
@@ -121,14 +122,15 @@ impl Shared<'_> {
         }
         self.count_faults(&replay.verdict);
         let replay = self.lighten(index, replay);
-        lock(&self.results)[index] = TraceResult { replay, elapsed: begin.elapsed(), ..TraceResult::not_run(trace) };
+        lock(&self.results)[index] =
+            TraceResult { replay, elapsed: begin.elapsed(), ..TraceResult::not_run(trace.as_ref()) };
         (self.options.on_played)();
         if self.is_running() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     }
 
     /// The reference also computes expected responses, so its panic fails the trace whatever the target is.
-    fn judged(&self, trace: &Document, hello: &Hello, target: &mut dyn Implementation) -> Replay {
-        match watch(|| (self.judge)(trace, hello, target)) {
+    fn judged(&self, trace: &T, target: &mut dyn Implementation) -> Replay {
+        match watch(|| (self.judge)(trace, target)) {
             (judged, Some(panic)) if judged.verdict.breakdown().is_none() => panic.into(),
             (judged, _) => judged,
         }

@@ -9,6 +9,7 @@ use super::comparing::{answered_phrase, compare_named, error_phrase, result_of};
 use super::{End, Run, is_internal_error};
 use crate::protocols::replayable::{Difference, Replayable};
 use crate::replay::cause::{Cause, Mismatch};
+use crate::replay::reason::{Part, Reason};
 use crate::replay::relay::compare_sends;
 use crate::targets::{Action, Answered, Place};
 
@@ -23,15 +24,18 @@ impl<V: Replayable> Run<'_, V> {
     ) -> Result<bool, End> {
         let mut asked = false;
         for (refusal, index) in step.refuse.iter().zip(1..) {
-            if V::operation_lacks(&refusal.operation, &behaviour.configure, &self.hello.features).is_some()
-                || refusal.at.as_ref().is_some_and(|place| !self.drives(place))
-            {
+            if refusal.at.as_ref().is_some_and(|place| !self.drives(place)) {
                 continue;
             }
             let at = Place::within(number, index);
+            if let Some(feature) = V::operation_lacks(&refusal.operation, &behaviour.configure, &self.hello.features) {
+                self.first_omission.get_or_insert(Reason::MissingFeature(feature, Part::At(at), false));
+                continue;
+            }
             let Refusal { at: broker, operation, error } = refusal;
             let reply = self.ask(at, broker.as_ref(), Action::Operation(operation), false)?;
-            if matches!(reply.answered, Answered::Skipped(_)) {
+            if let Answered::Skipped(why) = reply.answered {
+                self.first_omission.get_or_insert(Reason::Skipped(Part::At(at), why));
                 continue;
             }
             asked = true;

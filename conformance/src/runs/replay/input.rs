@@ -1,6 +1,6 @@
 //! The traces of `replay`. Files are validated before the run starts; standard input is read during the run.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
@@ -15,8 +15,9 @@ use fencepost_fixtures::{Document, Fixture, Protocol, ReadError, Trace, TraceId}
 use crate::assessment::Requirements;
 use crate::protocols::replayable::{Replayable, involves};
 use crate::protocols::with_trace;
-use crate::replay::bugs::{is_exported, tested_by};
-use crate::replay::selection::{STANDARD_INPUT, STANDARD_INPUT_NAME, select_with};
+use crate::replay::bugs::{exported_for, names_bugs};
+use crate::replay::plan::{Selected, Selector};
+use crate::replay::selection::{STANDARD_INPUT, STANDARD_INPUT_NAME, names_built_in_traces, select_with};
 use crate::targets::driver::process::CANCEL_INTERVAL;
 
 /// How many parsed traces may wait for the target.
@@ -31,8 +32,8 @@ pub(super) struct Input {
     stream: Option<Receiver<Result<Fixture, ReadError>>>,
     /// The thread that reads standard input, so that a stalled writer of the pipe cannot block Ctrl-C.
     reading: Option<JoinHandle<Reader>>,
-    /// Exported counterexamples wait for the end of the stream, because a twin in it replaces them.
-    waiting: Vec<Document>,
+    /// The traces that name a bug wait for the end of the stream, because a twin and its counterexample are planned together.
+    waiting: Vec<Selected>,
     /// One message per invalid document on standard input.
     pub(super) errors: Vec<String>,
     /// The traces that have no step at the broker named by `--at`.
@@ -50,7 +51,7 @@ impl Input {
         only: Option<&BrokerName>,
         protocols: &[Protocol],
         list: Option<&Path>,
-    ) -> Result<(Self, Vec<Document>), Vec<ReadError>> {
+    ) -> Result<(Self, Vec<Selected>), Vec<ReadError>> {
         let stored: Vec<String> = arguments.iter().filter(|argument| *argument != STANDARD_INPUT).cloned().collect();
         let streams = stored.len() < arguments.len();
         let protocols = if protocols.is_empty() { &Protocol::ALL } else { protocols };
@@ -80,15 +81,28 @@ impl Input {
                 reader
             }));
         }
-        let documents = fixtures.into_iter().filter_map(|fixture| input.accept(fixture)).collect();
-        Ok((input, documents))
+        let selectors = selectors(&input.requirements.arguments);
+        let mut selected = Vec::new();
+        for fixture in fixtures {
+            let own = selectors.get(fixture.id()).map_or(&[Selector::BuiltIn][..], Vec::as_slice);
+            let by = own.iter().map(|selector| selector.of(&fixture.source)).collect();
+            selected.extend(input.accept(fixture, by));
+        }
+        Ok((input, selected))
     }
 
-    /// Waits briefly for the next trace on standard input. `Ready(None)` means end of input.
-    pub(super) fn poll(&mut self, cancelled: &AtomicBool) -> Poll<Option<Document>> {
-        let Some(stream) = &self.stream else { return Poll::Ready(self.waiting.pop()) };
+    /// Waits briefly for the next traces on standard input. `Ready(None)` means end of input.
+    pub(super) fn poll(&mut self, cancelled: &AtomicBool) -> Poll<Option<Vec<Selected>>> {
+        let Some(stream) = &self.stream else {
+            let waiting = std::mem::take(&mut self.waiting);
+            return Poll::Ready((!waiting.is_empty()).then_some(waiting));
+        };
         match stream.recv_timeout(CANCEL_INTERVAL) {
-            Ok(Ok(fixture)) => return self.accept(fixture).map_or(Poll::Pending, |trace| Poll::Ready(Some(trace))),
+            Ok(Ok(fixture)) => {
+                if let Some(selected) = self.accept(fixture, vec![Selector::File(STANDARD_INPUT_NAME.to_owned())]) {
+                    return Poll::Ready(Some(vec![selected]));
+                }
+            }
             // Ctrl-C also stops the program that writes to the pipe, usually in the middle of a trace, so ignore the
             // parse error.
             Ok(Err(_)) if cancelled.load(Ordering::Relaxed) => {}
@@ -111,7 +125,7 @@ impl Input {
         Poll::Pending
     }
 
-    fn accept(&mut self, fixture: Fixture) -> Option<Document> {
+    fn accept(&mut self, fixture: Fixture, by: Vec<Selector>) -> Option<Selected> {
         if !self.protocols.contains(&fixture.document.header().protocol) {
             return None;
         }
@@ -119,14 +133,32 @@ impl Input {
             self.left_out.push(fixture.id().clone());
             return None;
         }
-        self.requirements.add_trace(&fixture);
-        let header = fixture.document.header();
-        if self.stream.is_some() && is_exported(header) && tested_by(header).is_none() {
-            self.waiting.insert(0, fixture.document);
+        let selected = Selected { trace: fixture.document, by };
+        if self.stream.is_some() && selected.trace.header().bug.is_some() {
+            self.waiting.push(selected);
             return None;
         }
-        Some(fixture.document)
+        Some(selected)
     }
+}
+
+/// The kinds of the arguments that have selected each trace. A file's selector still has the argument as its path.
+fn selectors(arguments: &BTreeMap<String, Vec<TraceId>>) -> BTreeMap<TraceId, Vec<Selector>> {
+    let mut all = BTreeMap::<_, Vec<_>>::new();
+    for (argument, ids) in arguments {
+        let is_exported_id = exported_for(argument).is_some() && !Path::new(argument).exists();
+        let selector = if names_built_in_traces(argument) || is_exported_id {
+            Selector::BuiltIn
+        } else if names_bugs(argument) {
+            Selector::Bug(argument.clone())
+        } else {
+            Selector::File(argument.clone())
+        };
+        for id in ids {
+            all.entry(id.clone()).or_default().push(selector.clone());
+        }
+    }
+    all
 }
 
 /// True if the trace has a step at `broker`.

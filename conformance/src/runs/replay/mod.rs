@@ -1,35 +1,35 @@
 //! `replay`: selects traces, and replays them on the subject.
 
-mod demands;
 mod input;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
 use std::task::Poll;
 
 use clap::ValueEnum;
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::{Document, Protocol};
 use fencepost_run::interruption_flag;
 
-use self::demands::Demands;
 use self::input::Input;
 use super::output::report_fault;
 use super::reporting::IDS_SHOWN;
 use super::spinner::Spinner;
+use super::test::{play_histories_of_twins, twins};
 use super::{Open, close};
 use crate::assessment::diagnosis::KipResult;
-use crate::assessment::{Assessment, Requirements, kips, some_ids};
+use crate::assessment::promises::Judged;
+use crate::assessment::{Assessment, Requirements, Tested, kips, some_ids};
+use crate::judges::traces::TraceJudge;
 use crate::judges::traces::runner::{self, Options};
-use crate::judges::traces::{TraceJudge, Twins};
-use crate::replay::accepted::Accepted;
-use crate::replay::bugs::{is_exported, require_traces, without_counterexample};
+use crate::replay::bugs::{require_traces, without_counterexample};
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
 use crate::replay::fingerprint::{Fingerprint, fingerprints};
+use crate::replay::plan::{self, Check, Command, Plan, Planned, Selected, plan};
 use crate::replay::result::Run;
-use crate::replay::selection::describe;
-use crate::subjects::Subject;
+use crate::replay::selection::{STANDARD_INPUT, describe};
+use crate::subjects::{Instance, Subject};
 use crate::targets::implementation::Implementation;
 use crate::targets::{Abilities, Hello};
 
@@ -40,7 +40,7 @@ pub(crate) struct Request<'a> {
     /// The arguments that select traces.
     pub(crate) traces: &'a [String],
     pub(crate) protocols: &'a [Protocol],
-    pub(crate) choice: Choice<'a>,
+    pub(crate) choice: Choice,
     /// The value of `--at`.
     pub(crate) only: Option<&'a BrokerName>,
     pub(crate) jobs: Option<usize>,
@@ -61,16 +61,15 @@ pub(crate) enum HoldAgainst {
     Right,
 }
 
-impl Request<'_> {
-    /// What the flags accept in all traces.
-    fn accepted(&self) -> Option<Accepted> {
-        self.release.map(Accepted::compatible_with).or(self.hold_against.map(|_| Accepted::as_written()))
-    }
-
-    /// False if `--variant`, `--rule` or `--compatible-with` names something that this protocol lacks, and so deselects it.
-    fn applies_to(&self, protocol: Protocol, abilities: Abilities) -> bool {
-        self.choice.notes(protocol, abilities.plays_designs).is_ok()
-            && self.release.is_none_or(|release| release.variant(protocol).is_some())
+impl<'a> Request<'a> {
+    fn of_traces(&self) -> plan::Request<'a> {
+        plan::Request {
+            command: Command::Replay,
+            choice: self.choice.clone(),
+            release: self.release,
+            is_as_written: self.hold_against.is_some(),
+            only: self.only,
+        }
     }
 
     fn is_filtered(&self) -> bool {
@@ -82,7 +81,8 @@ impl Request<'_> {
         if self.is_filtered() || !abilities.is_driven {
             return BTreeSet::new();
         }
-        hello.protocols.iter().copied().filter(|protocol| self.applies_to(*protocol, abilities)).collect()
+        let request = self.of_traces();
+        hello.protocols.iter().copied().filter(|protocol| request.applies_to(*protocol)).collect()
     }
 }
 
@@ -102,39 +102,52 @@ fn assess(
     request: &Request<'_>,
     subject: &dyn Subject,
     mut input: Input,
-    mut traces: Vec<Document>,
+    mut selected: Vec<Selected>,
     spinner: &Spinner,
 ) -> Result<Assessment, String> {
     let abilities = subject.abilities();
+    let mut first = subject.start().map_err(report_fault)?;
+    let hello = first.hello.clone();
+    if request.choice.variant.is_some() && hello.variants.is_empty() {
+        let _ = first.target.bye();
+        return Err(format!("{} has no variants; remove --variant", hello.title()));
+    }
     let mut left_out = 0;
     if request.traces.is_empty() {
-        left_out = traces.extract_if(.., |trace| !subject.can_play(trace)).count();
+        left_out = selected.extract_if(.., |it| !subject.can_play(&it.trace)).count();
     }
-    let mut demands = Demands::new(request, abilities, &traces, &mut input);
-    let has_only_twins = demands.settle_twins(request.traces, &mut traces);
-    let judge = TraceJudge {
-        subject,
-        choice: request.choice.clone(),
-        release: request.release,
-        only: request.only,
-        twins: request.hold_against.is_none().then(Twins::default),
-    };
-    let run = play(request, &judge, &traces, &demands, &mut input, spinner)?;
+    let asked = request.of_traces();
+    let Plan { mut traces, bugs, notes: compared, errors, has_only_twins } = plan(selected, &asked, &hello, abilities);
+    input.errors.extend(errors);
+    // A report sets either all records of bugs apart, or none.
+    let sets_records_apart = has_only_twins && !request.traces.iter().any(|name| name == STANDARD_INPUT);
+    traces.retain(|planned| sets_records_apart || !planned.is_spare);
+
+    let judge = TraceJudge { subject, request: &asked };
+    let mut run = play(request, &judge, first, &traces, &mut input, spinner);
+    let view = asked.view(&hello, abilities);
+    let mut judged = Vec::new();
+    // A history runs on all nodes, and under no chosen design.
+    if request.choice.is_empty() && request.only.is_none() && twins::needs_histories(&run, view) {
+        judged = play_histories_of_twins(subject, &run, view, &input.requirements, spinner, &mut input.errors)
+            .map_err(report_fault)?;
+    }
+    let twins = twins::results(&mut run, &judged, view);
+    run.results.extend(judged.iter().flat_map(Judged::results));
     spinner.phase("Weighing the evidence");
 
-    let mut notes = Vec::from_iter(compared_releases(request, &traces, &demands));
+    let mut notes = Vec::from_iter(compared_releases(request, &traces));
     let has_release = !notes.is_empty();
     notes.extend(request.release.and_then(Release::untried));
     if left_out > 0 {
         notes.push(format!("Not planned, because they need a driver: {left_out} traces."));
     }
-    notes.append(&mut demands.notes);
+    notes.extend(compared);
     notes.extend(input_notes(request, abilities, &input, &run));
-    let runs_own_variants = request.choice.is_empty() && !run.hello.variants.is_empty();
+    let runs_own_variants = request.choice.is_empty() && !hello.variants.is_empty();
     let is_whole = request.traces.is_empty() && abilities.is_driven;
     let default =
-        if (is_whole || has_only_twins) && !runs_own_variants { HoldAgainst::Right } else { HoldAgainst::All };
-    let hello = run.hello.clone();
+        if (is_whole || sets_records_apart) && !runs_own_variants { HoldAgainst::Right } else { HoldAgainst::All };
     let named = request.protocols.iter().copied().collect();
     let mut assessment = Assessment {
         command: ["replay".to_owned(), request.flags.clone()],
@@ -142,6 +155,7 @@ fn assess(
         faults_apart: !has_release && request.hold_against.unwrap_or(default) == HoldAgainst::Right,
         accepts_release: request.release.is_some(),
         requirements: Requirements { named, claimed: request.claimed(&hello, abilities), ..input.requirements },
+        tested: (!judged.is_empty()).then(|| Tested { judged, ..Tested::default() }),
         // One broker also passes a trace that its variant fails at another broker. Only a comparison with a release
         // leaves out such passes.
         fingerprints: if request.only.is_none() || has_release { likenesses(&run, abilities) } else { Vec::new() },
@@ -149,69 +163,66 @@ fn assess(
         notes,
         ..Assessment::new(run, abilities)
     };
-    if abilities.plays_designs {
-        if request.accepted().is_none() {
-            assessment.diagnose_reference(&traces, &demands.accepted, &request.choice);
+    if abilities.changes_rules {
+        if request.release.is_none() && request.hold_against.is_none() {
+            assessment.diagnose_designs(&traces, &request.choice);
         }
-        assessment.add_twins(judge.take_twins());
+        assessment.add_twins(twins);
     } else if !assessment.run.results.is_empty() {
         let question = kips::Request {
-            view: judge.view(&hello),
+            view,
             protocols: request.protocols,
-            bugs: demands.bugs,
+            bugs,
             names_traces: !request.traces.is_empty(),
             lacks_exact_traces: false,
         };
-        assessment.diagnose(&traces, &question, judge.take_twins(), &[]);
+        let traces: Vec<_> = traces.into_iter().map(|planned| planned.trace).collect();
+        assessment.diagnose(&traces, &question, twins, &[]);
         assessment.diagnosis.kips.iter_mut().for_each(KipResult::lack_judges);
     }
     Ok(assessment)
 }
 
-fn play(
+/// Plays the `traces`, and then those on standard input, each of which is planned when it arrives.
+fn play<'s>(
     request: &Request<'_>,
-    judge: &TraceJudge<'_>,
-    traces: &[Document],
-    demands: &Demands,
+    judge: &TraceJudge<'s>,
+    first: Instance<'s>,
+    traces: &[Planned],
     input: &mut Input,
     spinner: &Spinner,
-) -> Result<Run, String> {
+) -> Run {
     let cancelled = interruption_flag();
     let jobs = request.jobs.unwrap_or(judge.subject.parallel_tests().unwrap_or(1).min(JOBS_LIMIT));
     let options = Options { jobs, cancelled: &cancelled, on_played: &|| spinner.advance() };
     spinner.counted_phase("Traces", traces.len() as u64);
-    for trace in traces {
-        judge.announce(trace);
+    for planned in traces {
+        input.requirements.add_planned(planned);
     }
+    let hello = first.hello.clone();
+    let mut arrived = VecDeque::new();
     let mut stream = || {
-        let polled = input.poll(&cancelled);
-        if let Poll::Ready(Some(trace)) = &polled {
-            judge.announce(trace);
+        if arrived.is_empty() {
+            let Some(selected) = std::task::ready!(input.poll(&cancelled)) else { return Poll::Ready(None) };
+            arrived.extend(plan(selected, judge.request, &hello, judge.subject.abilities()).traces);
         }
-        polled
+        Poll::Ready(arrived.pop_front().inspect(|planned| input.requirements.add_planned(planned)))
     };
-    let judge_one = |trace: &Document, hello: &Hello, target: &mut dyn Implementation| {
-        judge.judge(trace, demands.of(trace), hello, target)
-    };
-    let run = runner::run_with_stream(&Vec::from_iter(traces), &mut stream, judge.subject, &judge_one, &options);
-    let run = run.map_err(report_fault)?;
-    if request.choice.variant.is_some() && run.hello.variants.is_empty() {
-        return Err(format!("{} has no variants; remove --variant", run.hello.title()));
-    }
+    let judge_one = |planned: &Planned, target: &mut dyn Implementation| judge.judge(planned, target);
+    let run = runner::run_with_stream(traces, &mut stream, judge.subject, first, &judge_one, &options);
     if let Some(broker) = request.only
         && run.results.is_empty()
         && !run.interrupted
     {
         input.errors.push(format!("none of the traces has a step at {broker}"));
     }
-    Ok(run)
+    run
 }
 
 /// One sentence for each release that a trace was compared with.
-fn compared_releases(request: &Request<'_>, traces: &[Document], demands: &Demands) -> BTreeSet<String> {
-    // An exported test is compared with the design that fits the target, whatever its argument implies.
-    let named = traces.iter().filter(|trace| request.hold_against.is_some() || !is_exported(trace.header()));
-    let implied = named.flat_map(|trace| demands.of(trace)).filter_map(Accepted::release);
+fn compared_releases(request: &Request<'_>, traces: &[Planned]) -> BTreeSet<String> {
+    let release_of = |check: &Check| if let Check::Responses { release, .. } = check { *release } else { None };
+    let implied = traces.iter().flat_map(Planned::checks).filter_map(release_of);
     implied.chain(request.release).map(|release| format!("Compared with {release}.")).collect()
 }
 
@@ -235,7 +246,7 @@ fn input_notes(request: &Request<'_>, abilities: Abilities, input: &Input, run: 
     let mut notes: Vec<_> = request.traces.iter().filter_map(|name| without_counterexample(name)).collect();
     let protocols: BTreeSet<_> = run.results.iter().map(|result| result.protocol).collect();
     for protocol in protocols {
-        notes.extend(request.choice.notes(protocol, abilities.plays_designs).unwrap_or_default());
+        notes.extend(request.choice.notes(protocol, abilities.changes_rules).unwrap_or_default());
     }
     if let Some(broker) = request.only
         && !input.left_out.is_empty()

@@ -4,30 +4,29 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 
-use fencepost_fixtures::{Document, TraceId};
+use fencepost_fixtures::TraceId;
 
 use super::Request;
 use super::plan::Plan;
-use super::work::Work;
 use crate::assessment::promises::{BugTest, Judged};
-use crate::fuzz::{Fuzzer, Workload, replay_saved};
+use crate::fuzz::{Fuzzer, Workload};
 use crate::judges::file::Saved;
 use crate::judges::replicas::WATERMARK;
 use crate::judges::smoke::run_checks;
 use crate::judges::traces::TraceJudge;
 use crate::judges::traces::runner::{self, Options};
 use crate::judges::{Excuses, Mode, Venue, sequences};
-use crate::replay::accepted::Accepted;
 use crate::replay::cause::Mismatch;
 use crate::replay::design::TargetDesign;
 use crate::replay::expectations::Expectations;
+use crate::replay::plan::Planned;
 use crate::replay::result::{Run, TraceResult};
 use crate::replay::verdict::Failure;
 use crate::runs::spinner::Spinner;
 use crate::saving::Output;
 use crate::subjects::{Instance, Instances, Subject};
 use crate::targets::implementation::Implementation;
-use crate::targets::{Fault, Feature, Hello, Settings};
+use crate::targets::{Fault, Hello, Settings};
 
 // The defaults of `--count`. The histories of a subject that is not live have their own, in each judge.
 const LIVE_SEEDS: u64 = 40;
@@ -60,22 +59,10 @@ impl<'a> Judges<'a> {
         run_checks(self.subject, &self.plan.protocols, is_exact)
     }
 
-    /// Replays these `traces` of the `work`.
-    pub(super) fn traces(&self, judge: &TraceJudge<'_>, work: &Work, traces: &[Document]) -> Result<Run, Fault> {
+    pub(super) fn traces(&self, judge: &TraceJudge<'_>, traces: &[Planned]) -> Result<Run, Fault> {
         let Self { plan, subject, spinner, cancelled, .. } = *self;
-        let truncating = plan.hello.with(Feature::Followers);
-        let usual = judge.release.map_or_else(Accepted::without_bugs, Accepted::compatible_with);
-        let judge_one = |trace: &Document, _: &Hello, target: &mut dyn Implementation| {
-            let id = &trace.header().id;
-            let hello = if plan.truncates && work.files.contains(id) { &truncating } else { &plan.hello };
-            let played = match work.sequences.get(id) {
-                Some(design) => {
-                    replay_saved(trace, design, &mut |it, settings| subject.play(it, hello, target, settings))
-                }
-                None => {
-                    judge.judge(trace, std::slice::from_ref(work.accepted.get(id).unwrap_or(&usual)), hello, target)
-                }
-            };
+        let judge_one = |planned: &Planned, target: &mut dyn Implementation| {
+            let played = judge.judge(planned, target);
             let is_allowed = |failure: &Failure| promise_of(failure).is_some_and(|name| plan.allows(name));
             played.excusing(is_allowed, |failure| {
                 let name = promise_of(failure).expect("only a promise can be allowed");
@@ -84,7 +71,7 @@ impl<'a> Judges<'a> {
         };
         spinner.counted_phase("Traces", traces.len() as u64);
         let options = Options { jobs: self.jobs(), cancelled, on_played: &|| spinner.advance() };
-        runner::run_with_stream(&Vec::from_iter(traces), &mut || Poll::Ready(None), subject, &judge_one, &options)
+        Ok(runner::run_with_stream(traces, &mut || Poll::Ready(None), subject, subject.start()?, &judge_one, &options))
     }
 
     /// Plays the saved histories, the random ones, and the random sequences. A run that is not whole plays random
@@ -165,7 +152,7 @@ impl<'a> Judges<'a> {
     {
         let mut settings = Settings::default();
         if !hello.variants.is_empty() {
-            settings = design.settings(self.plan.abilities.plays_designs, settings);
+            settings = design.alone();
         }
         let mut excuses = Excuses { bugs: (mode.bugs)(&design.design), ..Excuses::default() };
         if !named.is_empty() {
@@ -199,7 +186,7 @@ impl<'a> Judges<'a> {
             hello: self.plan.hello.clone(),
             workload,
             name,
-            design: self.plan.design_of_sequences(workload.protocol()).map_err(Fault::broken)?.name,
+            design: self.plan.design_of_sequences(workload.protocol()).map_err(Fault::broken)?.stated,
             mutant: None,
             is_thorough: true,
             truncates: self.plan.truncates,

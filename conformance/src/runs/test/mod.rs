@@ -6,10 +6,12 @@
 //! | running each judge | `judges` |
 //! | the names and files that the user gives | `selection` |
 //! | the traces and histories that those select | `work` |
+//! | the bugs of exported twins | `twins` |
 
 mod judges;
 mod plan;
 mod selection;
+pub(super) mod twins;
 mod work;
 
 use std::collections::BTreeSet;
@@ -23,7 +25,7 @@ use fencepost_run::{Outputs, interruption_flag};
 use self::judges::Judges;
 use self::plan::Plan;
 use self::selection::Selection;
-use self::work::{Route, Work};
+use self::work::Work;
 use super::output::{cannot_write, report_fault};
 use super::spinner::Spinner;
 use super::{Open, close, unknown};
@@ -32,10 +34,12 @@ use crate::assessment::scope::Scope;
 use crate::assessment::{Assessment, Requirements, Tested, kips};
 use crate::judges::Mode;
 use crate::judges::sequences::{COMPARISONS, LOG_PROMISES, add_traces};
-use crate::judges::traces::{TraceJudge, Twins};
-use crate::replay::bugs::is_exported;
+use crate::judges::traces::TraceJudge;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
+use crate::replay::observed::View;
+use crate::replay::plan::{self as trace_plan, Command, choice_of_test};
+use crate::replay::result::Run;
 use crate::saving::Output;
 use crate::subjects::Subject;
 use crate::targets::{Fault, FaultKind};
@@ -95,51 +99,55 @@ fn assess(
     let cancelled = interruption_flag();
     let release = request.release;
     let plan = Plan::new(request, subject, !request.saved_only && selection.names.is_empty())?;
-    // A target that has variants runs one design in all traces.
-    let choice = Choice::new((!plan.hello.variants.is_empty() && release.is_none()).then_some("fixed"), &[]);
-    let mut judge = TraceJudge { subject, choice, release, only: None, twins: Some(Twins::default()) };
+    let asked = trace_plan::Request {
+        command: Command::Test,
+        choice: Choice::default(),
+        release,
+        is_as_written: false,
+        only: None,
+    };
+    let own_choice = choice_of_test(&plan.hello, release);
+    let mut view = View { variant: own_choice.variant.as_deref(), ..asked.view(&plan.hello, plan.abilities) };
     let mut requirements = Requirements { named: request.protocols.iter().copied().collect(), ..<_>::default() };
     let mut work = Work::of(plan.traces());
     for (name, traces) in std::mem::take(&mut selection.names) {
-        let ids = work.add_name(&name, &traces, &plan, &judge);
+        let ids = work.add_name(&name, &traces, &plan, view);
         requirements.arguments.insert(name, ids);
     }
-    let built_in = work.traces.len();
-    let (files, histories) = selection.into_files(&work.traces, &mut requirements);
-    let unplayable = work.add_files(files, &plan, &judge, &mut requirements);
-    let exported: Vec<_> =
-        work.traces.iter().filter(|it| is_exported(it.header())).filter_map(|it| judge.announce(it)).collect();
-    let spare: Vec<_> = exported.into_iter().filter_map(|fix| Route::of(fix, &plan, judge.view(&plan.hello))).collect();
-    judge.twins.iter_mut().for_each(|twins| twins.delegated.extend(spare.iter().map(|route| route.fix.name)));
+    let Work { traces: mut selected, bugs: routed, by_histories } = work;
+    let built_in = selected.len();
+    if built_in == 0 {
+        view = asked.view(&plan.declared, plan.abilities);
+    }
+    let mut histories = selection.add_files(&mut selected, &mut requirements);
+    let trace_plan::Plan { mut traces, mut bugs, .. } =
+        trace_plan::plan(selected, &asked, &plan.declared, plan.abilities);
+    let built_in = built_in - traces.extract_if(.., |planned| planned.is_spare).count();
+    bugs.extend(routed);
+    for planned in &traces {
+        requirements.add_planned(planned);
+    }
 
     let output = Output { folder: request.out, errors: Vec::new() };
     let mut runner = Judges { request, plan: &plan, subject, cancelled: &cancelled, spinner, output };
     let checks = runner.smoke();
-    let mut run = runner.traces(&judge, &work, &work.traces)?;
-    let (mut twins, played) = (judge.take_twins(), work.traces.len());
-    let is_open = |route: &Route| twins.iter().any(|twin| twin.is_open && twin.fix.name == route.fix.name);
-    spare.into_iter().filter(is_open).for_each(|route| work.follow(route));
-    if work.traces.len() > played && run.gave_up.is_none() && !run.interrupted {
-        let more = runner.traces(&judge, &work, &work.traces[played..])?;
-        run.results.extend(more.results);
-        run.gave_up = more.gave_up;
-        twins.extend(judge.take_twins());
-    }
-    let by_histories: Vec<_> = work.routes.iter().filter_map(|route| Some((route.fix, route.histories?))).collect();
+    let mut run = runner.traces(&TraceJudge { subject, request: &asked }, &traces)?;
+    histories.extend(twins::histories(&run, view, &plan, &requirements, &mut runner.output.errors));
+    let traces: Vec<_> = traces.into_iter().map(|planned| planned.trace).collect();
     let tests: Vec<_> = by_histories.iter().map(|(_, test)| *test).collect();
     let mut judged = match run.gave_up.is_none().then(|| runner.histories(&histories, &tests)) {
         Some(Err(fault)) if fault.kind != FaultKind::Interrupted => return Err(fault),
         played => played.and_then(Result::ok).unwrap_or_default(),
     };
+    let twins = twins::results(&mut run, &judged, view);
     add_traces(&mut judged, &run.results[..built_in]);
     let (notes, mut left_out) = (plan.notes(&judged), plan.left_out(&run.results[..built_in], &judged));
-    left_out.extend(unplayable.iter().map(|id| format!("{id}, because the target does not have its protocol.")));
     left_out.extend(Scope::of(&judged).map(Scope::describe_limits));
     run.results.extend(checks.into_iter().chain(judged.iter().flat_map(Judged::results)));
     run.interrupted = cancelled.load(Ordering::Relaxed);
 
     let excuse = release.map_or_default(|release| format!("It is excused, because {release} has it too."));
-    let unfit = plan.unfit(&work.traces).into_iter().filter(|_| plan.is_whole).collect();
+    let unfit = plan.unfit(&traces).into_iter().filter(|_| plan.is_whole).collect();
     let tested = Tested { judged, excuse, left_out, unfit };
     requirements.claimed = plan.claimed();
     for (protocol, _) in &tested.unfit {
@@ -156,16 +164,48 @@ fn assess(
         notes,
         ..Assessment::new(run, subject.abilities())
     };
-    if plan.is_whole || !work.bugs.is_empty() || !twins.is_empty() {
+    if plan.is_whole || !bugs.is_empty() || !twins.is_empty() {
         spinner.phase("Weighing the evidence for each KIP");
         let question = kips::Request {
-            view: judge.view(&plan.hello),
+            view,
             protocols: request.protocols,
-            bugs: work.bugs,
+            bugs,
             names_traces: !plan.is_whole,
             lacks_exact_traces: release.is_none(),
         };
-        assessment.diagnose(&work.traces, &question, twins, &by_histories);
+        assessment.diagnose(&traces, &question, twins, &by_histories);
     }
     Ok(assessment)
+}
+
+/// Plays the histories that the twins in a run of `replay` need, as `test --saved-only` does.
+pub(super) fn play_histories_of_twins(
+    subject: &dyn Subject,
+    run: &Run,
+    view: View<'_>,
+    requirements: &Requirements,
+    spinner: &Spinner,
+    errors: &mut Vec<String>,
+) -> Result<Vec<Judged>, Fault> {
+    let request = Request {
+        named: &[],
+        saved_only: true,
+        protocols: &[],
+        release: view.release,
+        allowed: &[],
+        seed: 0,
+        count: None,
+        jobs: None,
+        out: Path::new("."),
+        list: None,
+        flags: String::new(),
+    };
+    let plan = Plan::new(&request, subject, false)?;
+    let cancelled = interruption_flag();
+    let histories = twins::histories(run, view, &plan, requirements, errors);
+    let output = Output { folder: request.out, errors: Vec::new() };
+    let mut runner = Judges { request: &request, plan: &plan, subject, cancelled: &cancelled, spinner, output };
+    let judged = runner.histories(&histories, &[])?;
+    errors.append(&mut runner.output.errors);
+    Ok(judged)
 }

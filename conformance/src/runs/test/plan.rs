@@ -20,6 +20,7 @@ use crate::replay::built_in::built_in;
 use crate::replay::compatibility::Release;
 use crate::replay::design::{Choice, TargetDesign};
 use crate::replay::document::replay_document;
+use crate::replay::plan::judged_by_promises;
 use crate::replay::result::TraceResult;
 use crate::subjects::{Instance, Subject};
 use crate::targets::{Abilities, Fault, Feature, Hello, Kind, Settings};
@@ -46,6 +47,8 @@ pub(super) struct Plan<'a> {
     pub(super) abilities: Abilities,
     /// The target's description. Without `--compatible-with`, every log counts as having its own cleaner.
     pub(super) hello: Hello,
+    /// The description as the target has given it.
+    pub(super) declared: Hello,
     /// False if the run tests only what the user has named.
     pub(super) is_whole: bool,
     /// The protocols that the target has, and that a whole run tests.
@@ -58,20 +61,19 @@ pub(super) struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     pub(super) fn new(request: &'a Request<'a>, subject: &'a dyn Subject, is_whole: bool) -> Result<Self, Fault> {
-        let Instance { mut target, mut hello } = subject.start()?;
+        let Instance { mut target, hello: declared } = subject.start()?;
         let abilities = subject.abilities();
-        if request.release.is_none() && abilities.is_driven && hello.kinds.contains(&Kind::Wire) {
-            hello.assume_own_cleaner();
-        }
+        let hello = judged_by_promises(&declared, abilities, request.release);
         let is_selected = |it: &Protocol| request.protocols.is_empty() || request.protocols.contains(it);
         let protocols: Vec<_> = hello.protocols.iter().copied().filter(|it| is_selected(it) && is_whole).collect();
         let selected = Protocol::ALL.into_iter().filter(is_selected);
         let without_histories = selected.filter_map(|it| Some((it, subject.lacks_histories(it)?))).collect();
         let truncates = hello.features.contains(&Feature::Followers);
-        let mut plan = Self { request, subject, abilities, hello, is_whole, protocols, truncates, without_histories };
+        let mut plan =
+            Self { request, subject, abilities, hello, declared, is_whole, protocols, truncates, without_histories };
 
         // A log that has not declared `truncate` may crash in it, which costs nothing.
-        if !truncates && plan.hello.has_own_cleaner() && plan.hello.protocols.contains(&Protocol::Compaction) {
+        if !truncates && plan.hello.has_own_cleaner() && plan.protocols.contains(&Protocol::Compaction) {
             let probe = Reader::new().stream("probe", TRUNCATION.as_bytes()).next();
             let probe = probe.expect("the file has a trace").expect("the trace is valid").document;
             let played =

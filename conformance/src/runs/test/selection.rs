@@ -3,14 +3,16 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use fencepost_fixtures::program::{input_files, is_same_file};
-use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::program::is_same_file;
+use fencepost_fixtures::reader::{Reader, find};
 use fencepost_fixtures::{Document, Fixture, TraceId};
 
 use crate::assessment::Requirements;
 use crate::judges::Mode;
 use crate::judges::file::{Saved, is_history};
 use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces, similar_name};
+use crate::replay::built_in::is_built_in;
+use crate::replay::plan::{Selected, Selector};
 use crate::replay::selection::{names_built_in_traces, select};
 
 /// The most characters of a file's name in an id.
@@ -18,8 +20,9 @@ const STEM_LIMIT: usize = 90;
 
 #[derive(Default)]
 pub(super) struct Selection {
-    histories: Vec<Saved>,
-    traces: Vec<Fixture>,
+    /// Each with the argument that has led to it.
+    histories: Vec<(String, Saved)>,
+    traces: Vec<(String, Fixture)>,
     /// Each name of a bug, id or pattern, with the built-in traces that it selects.
     pub(super) names: Vec<(String, Vec<Document>)>,
 }
@@ -40,24 +43,29 @@ impl Selection {
                 files.names.push((name, traces.into_iter().map(|fixture| fixture.document).collect()));
                 continue;
             }
-            match input_files(argument) {
+            match find(&name) {
                 Err(_) if !argument.exists() => errors.push(format!(
                     "`{name}` is no file, folder, bug or built-in trace. `fencepost-conformance list` names the traces{}", similar_name(&name).unwrap_or_default()
                 )),
-                Err(error) => errors.push(format!("cannot read {error}")),
+                Err(error) => errors.push(error.to_string()),
                 Ok(mut found) => {
                     found.retain(|file| file == argument || !list.is_some_and(|list| is_same_file(file, list)));
                     if found.is_empty() {
                         errors.push(format!("{name} has no YAML file"));
                     }
-                    paths.extend(found);
+                    paths.extend(found.into_iter().map(|path| (name.clone(), path)));
                 }
             }
         }
         let mut seen = BTreeSet::new();
-        for path in paths.iter().filter(|path| seen.insert(path.canonicalize().unwrap_or_else(|_| (*path).clone()))) {
+        for (name, path) in &paths {
+            if !seen.insert(path.canonicalize().unwrap_or_else(|_| path.clone())) {
+                continue;
+            }
             if is_history(path) {
-                errors.extend(Saved::read(path, &Mode::all()).map(|saved| files.histories.push(saved)).err());
+                errors.extend(
+                    Saved::read(path, &Mode::all()).map(|saved| files.histories.push((name.clone(), saved))).err(),
+                );
                 continue;
             }
             // Two runs can save different traces under one id, so each file has its own reader.
@@ -65,7 +73,10 @@ impl Selection {
                 Err(error) => errors.push(error.to_string()),
                 Ok(stream) => {
                     for trace in stream {
-                        errors.extend(trace.map(|trace| files.traces.push(trace)).err().map(|error| error.to_string()));
+                        match trace {
+                            Ok(trace) => files.traces.push((name.clone(), trace)),
+                            Err(error) => errors.push(error.to_string()),
+                        }
                     }
                 }
             }
@@ -73,34 +84,40 @@ impl Selection {
         if errors.is_empty() { Ok(files) } else { Err(errors) }
     }
 
-    /// Returns the traces and the histories of the files, with ids that no other trace among the `planned` has.
-    pub(super) fn into_files(
+    /// Adds the traces of the files to the `selected` ones, and returns the histories. Each gets an id of its own.
+    pub(super) fn add_files(
         self,
-        planned: &[Document],
+        selected: &mut Vec<Selected>,
         requirements: &mut Requirements,
-    ) -> (Vec<Document>, Vec<(TraceId, Saved)>) {
-        let mut ids: BTreeSet<_> = planned.iter().map(|it| it.header().id.clone()).collect();
-        let mut traces = Vec::new();
+    ) -> Vec<(TraceId, Saved)> {
+        let mut ids: BTreeSet<_> = selected.iter().map(|it| it.trace.header().id.clone()).collect();
         let mut unique = |id: &str| {
             let numbered = (2..).map(|number| format!("{}-{number}", &id[..id.len().min(TraceId::LIMIT - 8)]));
             let mut candidates =
                 [id.to_owned()].into_iter().chain(numbered).map(|id| id.parse::<TraceId>().expect("a valid id"));
             candidates.find(|id| ids.insert(id.clone())).expect("the numbers do not end")
         };
-        for Fixture { mut document, source, .. } in self.traces {
-            if planned.contains(&document) {
-                requirements.files.entry(source).or_default().push(document.header().id.clone());
+        for (argument, Fixture { document: mut trace, source, .. }) in self.traces {
+            let by = vec![Selector::File(argument.clone()).of(&source)];
+            let own = requirements.arguments.entry(argument).or_default();
+            // A built-in trace is played once, however many copies of it there are.
+            let earlier = selected.iter().find(|it| it.trace.header().id == trace.header().id);
+            if earlier.is_some_and(|it| is_built_in(&it.trace)) && is_built_in(&trace) {
+                own.push(trace.header().id.clone());
                 continue;
             }
-            document.header_mut().id = unique(document.header().id.as_str());
-            requirements.files.entry(source).or_default().push(document.header().id.clone());
-            traces.push(document);
+            trace.header_mut().id = unique(trace.header().id.as_str());
+            own.push(trace.header().id.clone());
+            selected.push(Selected { trace, by });
         }
-        let identify = |saved: Saved| {
+        let mut histories = Vec::new();
+        for (argument, saved) in self.histories {
             let stem = saved.path.file_stem().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
             let word = stem.chars().map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).take(STEM_LIMIT);
-            (unique(&format!("{}/saved/{}", saved.mode.protocol(), word.collect::<String>())), saved)
-        };
-        (traces, self.histories.into_iter().map(identify).collect())
+            let id = unique(&format!("{}/saved/{}", saved.mode.protocol(), word.collect::<String>()));
+            requirements.arguments.entry(argument).and_modify(|own| own.push(id.clone()));
+            histories.push((id, saved));
+        }
+        histories
     }
 }

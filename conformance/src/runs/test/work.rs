@@ -1,4 +1,4 @@
-//! Chooses the tests for the user's names and files, and for a bug whose exported twin the target cannot play.
+//! Chooses the tests for the user's names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,26 +6,22 @@ use fencepost_bugs::Bug;
 use fencepost_fixtures::{Document, TraceId};
 
 use super::plan::{Plan, history_test};
-use crate::assessment::Requirements;
 use crate::assessment::promises::BugTest;
-use crate::fuzz::is_saved_by_test;
-use crate::judges::traces::TraceJudge;
-use crate::replay::accepted::Accepted;
 use crate::replay::attribution::Controls;
-use crate::replay::bugs::{bugs_of, names_bugs, protocol_of, records_a_bug, tested_by, traces_of};
-use crate::replay::design::Choice;
+use crate::replay::bugs::{bugs_of, names_bugs, protocol_of, traces_of};
 use crate::replay::observed::View;
+use crate::replay::plan::{Selected, Selector};
 
 /// The tests of one bug that a whole run would also use on this target.
-pub(super) struct Route {
-    pub(super) fix: &'static Bug,
-    pub(super) traces: Vec<Document>,
-    pub(super) histories: Option<&'static BugTest>,
+struct Route {
+    fix: &'static Bug,
+    traces: Vec<Document>,
+    histories: Option<&'static BugTest>,
 }
 
 impl Route {
     /// `None` if only Kafka's exact responses could rule the bug out.
-    pub(super) fn of(fix: &'static Bug, plan: &Plan<'_>, view: View<'_>) -> Option<Self> {
+    fn of(fix: &'static Bug, plan: &Plan<'_>, view: View<'_>) -> Option<Self> {
         let histories = history_test(fix).filter(|(mode, test)| plan.fits(mode) && !plan.allows(test.promise));
         let traces = traces_of(&fix.name.replace(' ', "-")).into_iter().map(|fixture| fixture.document);
         let (traces, controls) =
@@ -38,33 +34,24 @@ impl Route {
 /// The traces of a run, and the bugs that it must decide.
 #[derive(Default)]
 pub(super) struct Work {
-    pub(super) traces: Vec<Document>,
-    /// The traces that accept other designs than the run does.
-    pub(super) accepted: BTreeMap<TraceId, Accepted>,
-    /// The sequences that `test` has saved, each with the design under which it judges a new one.
-    pub(super) sequences: BTreeMap<TraceId, String>,
+    pub(super) traces: Vec<Selected>,
     /// See [`Request::bugs`](crate::assessment::kips::Request::bugs).
     pub(super) bugs: BTreeMap<&'static str, bool>,
-    pub(super) routes: Vec<Route>,
-    /// The traces that come from the user's files.
-    pub(super) files: Vec<TraceId>,
+    /// The bugs that random histories can decide.
+    pub(super) by_histories: Vec<(&'static Bug, &'static BugTest)>,
 }
 
 impl Work {
     pub(super) fn of(traces: Vec<Document>) -> Self {
-        Self { traces, ..Self::default() }
+        let mut work = Self::default();
+        work.add(traces, &Selector::BuiltIn);
+        work
     }
 
-    fn add(&mut self, traces: impl IntoIterator<Item = Document>) {
-        let mut known: BTreeSet<_> = self.traces.iter().map(|it| it.header().id.clone()).collect();
-        self.traces.extend(traces.into_iter().filter(|trace| known.insert(trace.header().id.clone())));
-    }
-
-    pub(super) fn follow(&mut self, mut route: Route) {
-        self.add(std::mem::take(&mut route.traces));
-        // A trace that records a bug gets the responses of the fixed variant or of the named release.
-        self.bugs.insert(route.fix.name, true);
-        self.routes.push(route);
+    fn add(&mut self, traces: impl IntoIterator<Item = Document>, selector: &Selector) {
+        let mut known: BTreeSet<_> = self.traces.iter().map(|it| it.trace.header().id.clone()).collect();
+        let new = traces.into_iter().filter(|trace| known.insert(trace.header().id.clone()));
+        self.traces.extend(new.map(|trace| Selected { trace, by: vec![selector.clone()] }));
     }
 
     /// Adds the tests that a name selects. A bug without a route gets all its traces, with Kafka's exact responses.
@@ -73,72 +60,26 @@ impl Work {
         name: &str,
         traces: &[Document],
         plan: &Plan<'_>,
-        judge: &TraceJudge<'_>,
+        view: View<'_>,
     ) -> Vec<TraceId> {
         let (fixes, before) = (bugs_of(name), self.traces.len());
-        let routes: Vec<_> = fixes.iter().filter_map(|fix| Route::of(fix, plan, judge.view(&plan.hello))).collect();
+        let routes: Vec<_> = fixes.iter().filter_map(|fix| Route::of(fix, plan, view)).collect();
         // One KIP can have bugs in two protocols, and a driver may have only one.
         let can_have = |fix: &&&Bug| !plan.abilities.is_driven || plan.hello.protocols.contains(&protocol_of(fix));
         let needs_all = routes.is_empty() || routes.len() < fixes.iter().filter(can_have).count();
-        for route in routes {
-            self.follow(route);
-        }
-        for fix in fixes.iter().filter(|fix| !can_have(fix) && !needs_all) {
-            self.bugs.entry(fix.name).or_insert(true);
+        for Route { fix, traces, histories } in routes {
+            self.add(traces, &Selector::BuiltIn);
+            // A trace that records a bug gets the responses of the fixed variant or of the named release.
+            self.bugs.insert(fix.name, true);
+            self.by_histories.extend(histories.map(|test| (fix, test)));
         }
         if needs_all {
-            let implied = || Accepted::implied_by(name, &Vec::from_iter(traces), &Choice::new(None, &[]), false);
-            let accepted = judge.release.map(Accepted::compatible_with).or_else(|| names_bugs(name).then(implied));
-            let is_twins = accepted.as_ref().is_some_and(|it| it.wants_only_twins);
-            let is_routed = self.traces.len();
-            self.add(traces.iter().filter(|trace| !(is_twins && records_a_bug(trace))).cloned());
-            if let Some(accepted) = accepted {
-                self.accepted
-                    .extend(self.traces[is_routed..].iter().map(|it| (it.header().id.clone(), accepted.clone())));
-                for fix in &fixes {
-                    self.bugs.entry(fix.name).or_insert(accepted.records_again());
-                }
-            }
+            let selector = if names_bugs(name) { Selector::Bug(name.to_owned()) } else { Selector::BuiltIn };
+            self.add(traces.iter().cloned(), &selector);
+        } else {
+            self.bugs.extend(fixes.iter().filter(|fix| !can_have(fix)).map(|fix| (fix.name, true)));
         }
-        let selected = self.traces[before..].iter().chain(traces.iter().filter(|_| needs_all));
+        let selected = self.traces[before..].iter().map(|it| &it.trace).chain(traces.iter().filter(|_| needs_all));
         selected.map(|trace| trace.header().id.clone()).collect()
     }
-
-    /// Adds the traces of the user's files. Returns the exported twins that it leaves out.
-    pub(super) fn add_files(
-        &mut self,
-        mut files: Vec<Document>,
-        plan: &Plan<'_>,
-        judge: &TraceJudge<'_>,
-        requirements: &mut Requirements,
-    ) -> Vec<TraceId> {
-        let pairs = of_other_protocol(&files, plan);
-        let is_left_out = |id: &TraceId| pairs.iter().any(|pair| pair.contains(id));
-        files.retain(|trace| !is_left_out(&trace.header().id));
-        requirements.files.retain(|_, ids| !ids.iter().all(is_left_out));
-        for header in files.iter().map(Document::header) {
-            if plan.abilities.is_driven
-                && is_saved_by_test(header)
-                && let Ok(design) = plan.design_of_sequences(header.protocol)
-            {
-                self.sequences.insert(header.id.clone(), design.name);
-            }
-            let accepted = judge.release.map_or_else(Accepted::as_written, Accepted::compatible_with);
-            self.accepted.insert(header.id.clone(), accepted);
-            self.files.push(header.id.clone());
-        }
-        self.add(files);
-        pairs.into_iter().map(|[twin, _]| twin).collect()
-    }
-}
-
-/// One KIP can have bugs in two protocols, and a driver may have only one. Returns each twin of the other,
-/// with its counterexample.
-fn of_other_protocol(files: &[Document], plan: &Plan<'_>) -> Vec<[TraceId; 2]> {
-    let kips = |fix: &'static Bug| fix.other_names().chain([fix.name]).filter(|it| it.starts_with("KIP-"));
-    let twins: Vec<_> = files.iter().filter_map(|trace| Some((trace.header(), tested_by(trace.header())?))).collect();
-    let has = |fix: &Bug| plan.hello.protocols.contains(&protocol_of(fix));
-    let tested: Vec<_> = twins.iter().filter(|(_, (fix, _))| has(fix)).flat_map(|(_, (fix, _))| kips(fix)).collect();
-    let others = twins.iter().filter(|(_, (fix, _))| !has(fix) && kips(fix).any(|kip| tested.contains(&kip)));
-    others.map(|(twin, (_, counterexample))| [twin.id.clone(), (*counterexample).clone()]).collect()
 }

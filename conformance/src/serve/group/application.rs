@@ -11,7 +11,7 @@ use crate::serve::Options;
 use crate::serve::TARGET_NAME;
 use crate::targets::driver::not_started;
 use crate::targets::driver::process::Process;
-use crate::targets::{Fault, FaultKind};
+use crate::targets::{Fault, FaultKind, FreeText};
 
 /// The most bytes that are kept of a line.
 const LINE_LIMIT: usize = 1000;
@@ -122,7 +122,7 @@ impl Application {
     }
 
     /// Returns the end of the program's standard error.
-    pub(super) fn kill(&mut self) -> String {
+    pub(super) fn kill(&mut self) -> FreeText {
         self.process.kill()
     }
 

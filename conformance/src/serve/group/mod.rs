@@ -184,7 +184,7 @@ fn play_on(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_>,
         if is_supported {
             traffic.explain(fault);
         }
-        fault.standard_error = application.kill();
+        fault.free_text = application.kill();
     }
     if let Some(used) = stage.group.protocol() {
         habits.protocol.get_or_init(|| used);

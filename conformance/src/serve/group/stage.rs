@@ -70,7 +70,7 @@ impl Stage {
     pub(super) fn new(scenario: &Scenario, options: &Options<'_>, plan: Plan, program_seeks: bool) -> Self {
         let release = scenario.coordinator.0.to_string();
         let design = Choice::new(Some(&release), &[]).design(Protocol::Fencing).expect("the release has a coordinator");
-        let rules = adapter::rules::of(Some(&design.name), None).expect("a valid design");
+        let rules = adapter::rules::of(design.alone()).expect("a valid design");
         let mut group = Group::new(rules, PARTITIONS, Partition::initial());
         let mut ledgers: BTreeMap<_, _> =
             Partition::all().map(|partition| (partition, Ledger::new(partition, scenario.batches))).collect();

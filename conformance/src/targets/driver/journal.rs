@@ -9,10 +9,13 @@ use std::sync::{Mutex, OnceLock};
 use serde_json::Value;
 
 use crate::sync::lock;
-use crate::targets::Fault;
+use crate::targets::{Fault, FreeText};
 
 /// The first line of every conversation, and so of every transcript.
 pub(crate) const HELLO: &str = r#"{"cmd":"hello","protocol_version":0}"#;
+
+/// The most exceptions that a run shows.
+const EXCEPTIONS_SHOWN: usize = 10;
 
 #[derive(Debug, Default)]
 pub struct Journal {
@@ -21,6 +24,7 @@ pub struct Journal {
     pub(super) control: OnceLock<Vec<String>>,
     skipped: Mutex<BTreeSet<String>>,
     fault: OnceLock<Fault>,
+    exceptions: Mutex<Vec<FreeText>>,
 }
 
 impl Journal {
@@ -46,6 +50,18 @@ impl Journal {
     /// Keeps the first fault, because every later process is likely to repeat it.
     pub(super) fn note_fault(&self, fault: Fault) {
         self.fault.get_or_init(|| fault);
+    }
+
+    pub(super) fn note_exception(&self, exception: FreeText) {
+        let mut known = lock(&self.exceptions);
+        if known.len() < EXCEPTIONS_SHOWN && !known.contains(&exception) {
+            known.push(exception);
+        }
+    }
+
+    /// The first different exceptions.
+    pub(crate) fn exceptions(&self) -> Vec<FreeText> {
+        lock(&self.exceptions).clone()
     }
 
     /// The names of the operations that the driver has skipped.

@@ -1,5 +1,6 @@
 //! Tests of `protocols::compaction::adapter::rules`.
 
+use fencepost_conformance::target::Settings;
 use fencepost_conformance::testing::compaction::{DEFAULT, rules_of};
 use fencepost_reference::storage::rules as reference;
 
@@ -15,6 +16,6 @@ fn the_references_named_rules_match_the_variant_table() {
         ("kafka-4.4", Rules::kafka_4_4()),
         (DEFAULT, Rules::repaired()),
     ] {
-        assert_eq!(rules_of(Some(name), None).unwrap().log, rules, "{name}");
+        assert_eq!(rules_of(Settings { variant: Some(name), ..Settings::default() }).unwrap().log, rules, "{name}");
     }
 }

@@ -1,5 +1,6 @@
 //! Tests of `protocols::fencing::adapter::rules`.
 
+use fencepost_conformance::target::Settings;
 use fencepost_conformance::testing::fencing::rules_of;
 use fencepost_reference::coordinator::Rules;
 
@@ -15,6 +16,6 @@ fn the_references_named_rules_match_the_variant_table() {
         ("revocation-epoch-kept", Rules::revocation_epoch_kept()),
         ("assignment-epoch-owned", Rules::assignment_epoch_owned()),
     ] {
-        assert_eq!(rules_of(Some(name), None).unwrap(), rules, "{name}");
+        assert_eq!(rules_of(Settings { variant: Some(name), ..Settings::default() }).unwrap(), rules, "{name}");
     }
 }

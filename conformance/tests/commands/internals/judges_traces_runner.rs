@@ -8,9 +8,9 @@ use fencepost_conformance::replayer::{Replay, Verdict};
 use fencepost_conformance::target::{Fault, FaultKind, Place, Settings};
 use fencepost_conformance::testing::judges::{Judge, Options, run_with_stream};
 use fencepost_conformance::testing::protocols::plant_panic;
-use fencepost_conformance::testing::replay::{Totals, record};
-use fencepost_conformance::testing::subjects::BuiltIn;
-use fencepost_fixtures::Document;
+use fencepost_conformance::testing::replay::{Run, Totals, record};
+use fencepost_conformance::testing::subjects::{BuiltIn, Subject as _};
+use fencepost_fixtures::{Design, Document};
 
 fn trace(number: u64) -> Document {
     let text = format!(
@@ -23,11 +23,23 @@ fn trace(number: u64) -> Document {
     fencepost_fixtures::reader::document(&text).unwrap()
 }
 
-/// Replays a trace in which the reference panics, between two others.
-fn assert_only_the_panicking_trace_fails(judge: Judge<'_>) {
-    let traces = [1, plant_panic(), 2].map(trace);
+struct Test(Document);
+
+impl AsRef<Document> for Test {
+    fn as_ref(&self) -> &Document {
+        &self.0
+    }
+}
+
+fn run(numbers: &[u64], judge: Judge<'_, Test>) -> Run {
+    let traces: Vec<_> = numbers.iter().map(|number| Test(trace(*number))).collect();
     let options = Options { jobs: 1, cancelled: &AtomicBool::new(false), on_played: &|| {} };
-    let run = run_with_stream(&traces.each_ref(), &mut || Poll::Ready(None), &BuiltIn, judge, &options).unwrap();
+    run_with_stream(&traces, &mut || Poll::Ready(None), &BuiltIn, BuiltIn.start().unwrap(), judge, &options)
+}
+
+/// Replays a trace in which the reference panics, between two others.
+fn assert_only_the_panicking_trace_fails(judge: Judge<'_, Test>) {
+    let run = run(&[1, plant_panic(), 2], judge);
     let verdicts: Vec<_> = run.results.into_iter().map(|result| result.replay.verdict).collect();
     let [Verdict::Passed, Verdict::Broken(breakdown), Verdict::Passed] = &verdicts[..] else {
         panic!("{verdicts:?}");
@@ -38,14 +50,12 @@ fn assert_only_the_panicking_trace_fails(judge: Judge<'_>) {
 
 #[test]
 fn the_run_stops_after_five_crashes_despite_inconclusive_traces_between_them() {
-    let (crashing, inconclusive) = (trace(1), trace(2));
-    let judge: Judge<'_> = &|trace, _, _| {
+    let crashing = trace(1);
+    let judge: Judge<'_, Test> = &|Test(trace), _| {
         let crash = Verdict::broken(None, Fault::new(FaultKind::Died, "exited"));
         if *trace == crashing { crash.into() } else { Replay::inconclusive("no timers") }
     };
-    let options = Options { jobs: 1, cancelled: &AtomicBool::new(false), on_played: &|| {} };
-    let traces = [&crashing, &inconclusive].repeat(10);
-    let run = run_with_stream(&traces, &mut || Poll::Ready(None), &BuiltIn, judge, &options).unwrap();
+    let run = run(&[1, 2].repeat(10), judge);
     let totals = Totals::of(&run.results);
     assert_eq!((totals.broken, totals.inconclusive, totals.not_run), (5, 4, 11));
     assert_eq!(run.gave_up.map(|fault| fault.kind), Some(FaultKind::Died));
@@ -53,15 +63,16 @@ fn the_run_stops_after_five_crashes_despite_inconclusive_traces_between_them() {
 
 #[test]
 fn a_panic_of_the_reference_fails_only_its_own_trace() {
-    assert_only_the_panicking_trace_fails(&|trace, hello, target| {
-        replay_document(trace, hello, target, Settings::default())
+    assert_only_the_panicking_trace_fails(&|Test(trace), target| {
+        replay_document(trace, &target.hello().unwrap(), target, Settings::default())
     });
 }
 
 #[test]
 fn a_panic_while_the_expected_responses_are_computed_fails_the_trace() {
-    assert_only_the_panicking_trace_fails(&|trace, hello, target| {
+    assert_only_the_panicking_trace_fails(&|Test(trace), target| {
         // The recording ends before the step that panics, and the target would pass the rest.
-        replay_document(&record(trace, "kafka-4.4").unwrap(), hello, target, Settings::default())
+        let recorded = record(trace, &Design::variant("kafka-4.4")).unwrap();
+        replay_document(&recorded, &target.hello().unwrap(), target, Settings::default())
     });
 }

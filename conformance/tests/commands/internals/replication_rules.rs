@@ -1,5 +1,6 @@
 //! Tests of `protocols::replication::adapter::rules`.
 
+use fencepost_conformance::target::Settings;
 use fencepost_conformance::testing::replication::{DEFAULT, rules_of};
 use fencepost_reference::replica::rules as reference;
 
@@ -7,7 +8,7 @@ use fencepost_reference::replica::rules as reference;
 fn the_references_named_rules_match_the_variant_table() {
     for variant in reference::ReplicationRules::ALL {
         let (name, rules) = (variant.name(), variant.rules());
-        let mut listed = rules_of(Some(name), None).unwrap();
+        let mut listed = rules_of(Settings { variant: Some(name), ..Settings::default() }).unwrap();
         if name == DEFAULT {
             // Only the table has the fixes for gaps, the controller and tiered storage.
             listed =

@@ -8,7 +8,7 @@ use fencepost_classic::{Classic, input_of};
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::protocol::{Goal, Walk};
 use fencepost_engine::world::World;
-use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::trace::{Body, Header, Protocol, Trace};
 use fencepost_fixtures::{Document, variants};
 use fencepost_registry::traces::Exported;
 
@@ -36,13 +36,13 @@ impl Exported<Classic> for Traces {
     ) -> Result<Document, String> {
         let inputs: Vec<_> = walk.iter().filter_map(|(_, action)| input_of(action.as_ref()?)).collect();
         let correct = Setting { bugs: Bugs::default(), ..world.protocol.setting };
-        let setting = if matches!(header.origin, Origin::Twin { .. }) { correct } else { world.protocol.setting };
+        let setting = if header.counterexample().is_some() { correct } else { world.protocol.setting };
         let (behaviour, decisive) = steps::behaviour(&setting, &inputs);
         // All fencing variants have the same classic group.
         if behaviour == steps::behaviour(&correct, &inputs).0 {
             header.holds_for = variants::of(Protocol::Fencing).map(|variant| variant.name.to_owned()).collect();
         }
-        (header.variant, header.mutant) = (KAFKA.to_owned(), setting.bugs.first().and_then(name_in_traces));
+        header.design.rename(KAFKA, setting.bugs.first().and_then(name_in_traces).as_deref());
         header.decisive = Some(decisive);
         Ok(Document::Fencing(Trace { header, body: Body::Behaviour(behaviour) }))
     }

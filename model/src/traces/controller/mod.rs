@@ -9,13 +9,11 @@ use fencepost_controller::{Controller, QUORUM};
 use fencepost_engine::parts::bugs::Bugs;
 use fencepost_engine::protocol::{Goal, Protocol as _, Walk};
 use fencepost_engine::world::{Action, World};
-use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::trace::{Body, Header, Protocol, Trace};
 use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
 use fencepost_fixtures::{Document, variants};
 use fencepost_registry::traces::Exported;
 use fencepost_registry::traces::no_traces;
-
-use crate::traces::exporter::configuration;
 
 /// The replication variant that has the rules of the fixed variant.
 const FIXED_IN_TRACES: &str = "proposal-kept";
@@ -27,8 +25,8 @@ fn name_in_traces(mutant: Mutant) -> Option<String> {
 }
 
 /// True for the twin of a finding whose rule the fixed variant lacks, because that does harm.
-fn is_twin_without_fix(origin: &Origin) -> bool {
-    let Origin::Twin { of, .. } = origin else { return false };
+fn is_twin_without_fix(header: &Header) -> bool {
+    let Some(of) = header.counterexample() else { return false };
     let rule = of.as_str().rsplit_once("/finding/").and_then(|(_, name)| Bug::modelled_finding(name)?.rule);
     rule.is_some_and(|(key, _)| serde_json::json!(ControllerRules::FIXED)[key] == false)
 }
@@ -67,12 +65,12 @@ impl Exported<Controller> for Traces {
         });
         let (requests, own): (Vec<_>, _) = (requests.collect(), world.protocol.setting);
         let correct = |rules| Setting { rules, bugs: Bugs::default(), bounds: own.bounds };
-        let is_twin = matches!(header.origin, Origin::Twin { .. });
+        let is_twin = header.counterexample().is_some();
         let setting = if is_twin { correct(ControllerRules::FIXED) } else { own };
         // The reference applies a configuration's changed rules to the variant that its name starts with.
-        let is_fixed = is_twin || configuration(&header.origin).starts_with(&format!("controller/{FIXED}"));
+        let is_fixed = is_twin || header.design.base.name() == FIXED;
         let behaviour = steps::behaviour(&setting, &requests);
-        if is_twin_without_fix(&header.origin) {
+        if is_twin_without_fix(&header) {
             header.title = header.title.replace("the correct responses", "no harmless fix is known");
         }
         let agrees = |variant: &&variants::Variant| {
@@ -80,8 +78,9 @@ impl Exported<Controller> for Traces {
         };
         header.holds_for =
             variants::of(Protocol::Replication).filter(agrees).map(|variant| variant.name.to_owned()).collect();
-        header.variant = String::from(if is_fixed { FIXED_IN_TRACES } else { KAFKA });
-        (header.mutant, header.decisive) = (setting.bugs.first().and_then(name_in_traces), Some(behaviour.steps.len()));
+        let mutant = setting.bugs.first().and_then(name_in_traces);
+        header.design.rename(if is_fixed { FIXED_IN_TRACES } else { KAFKA }, mutant.as_deref());
+        header.decisive = Some(behaviour.steps.len());
         Ok(Document::Replication(Trace { header, body: Body::Behaviour(behaviour) }))
     }
 }

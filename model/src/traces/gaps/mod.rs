@@ -7,7 +7,7 @@ use fencepost_engine::parts::one_actor::step_of;
 use fencepost_engine::protocol::{Catalogue, Goal, Walk};
 use fencepost_engine::world::World;
 use fencepost_fixtures::Document;
-use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::trace::{Body, Header, Protocol, Trace};
 use fencepost_fixtures::variants::{self, BatchCut, TruncationRule};
 use fencepost_gaps::Gaps;
 use fencepost_gaps::cluster::Step;
@@ -27,7 +27,7 @@ impl Exported<Gaps> for Traces {
     const TRACES: Protocol = Protocol::Replication;
 
     fn trace(header: Header, _: Option<&Goal>, world: &World<Gaps>, walk: &Walk<Gaps>) -> Result<Document, String> {
-        let fixed = if matches!(header.origin, Origin::Twin { .. }) { world.protocol.fixed() } else { None };
+        let fixed = if header.counterexample().is_some() { world.protocol.fixed() } else { None };
         Ok(Self::responses_to(fixed.as_ref().map_or(&world.protocol, |(_, model)| model), header, world, walk))
     }
 
@@ -60,8 +60,8 @@ impl Traces {
                 && steps::write(theirs, &steps::enabled(theirs, &path)).behaviour == written.behaviour
         };
         header.holds_for = variants::of(Protocol::Replication).filter(passes).map(|one| one.name.to_owned()).collect();
-        if model.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }.clone_into(&mut header.variant);
-        header.mutant = setting.bugs.first().map(|mutant| mutant.to_string());
+        let mutant = setting.bugs.first().map(|mutant| mutant.to_string());
+        header.design.rename(if model.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }, mutant.as_deref());
         header.decisive = Some(written.behaviour.steps.len());
         Document::Replication(Trace { header, body: Body::Behaviour(written.behaviour) })
     }

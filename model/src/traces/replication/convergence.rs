@@ -64,22 +64,18 @@ fn trace(case: &Case) -> Document {
         }
         other.follow(election) == outcome
     };
+    let title = format!(
+        "A follower with the epochs {:?} and high watermark {} gets its leader's log {:?}",
+        case.epochs(B),
+        case.high_watermark,
+        case.epochs(A)
+    );
+    let origin = Origin::Written { source: format!("fencepost-model export '{FOLDER}/*'") };
     let header = Header {
-        id: id(case),
-        title: format!(
-            "A follower with the epochs {:?} and high watermark {} gets its leader's log {:?}",
-            case.epochs(B),
-            case.high_watermark,
-            case.epochs(A)
-        ),
-        protocol: Protocol::Replication,
-        variant: FIXED.to_owned(),
-        mutant: None,
         holds_for: variants::of(Protocol::Replication).map(|it| it.name).filter(passes).map(str::to_owned).collect(),
-        origin: Origin::Written { source: format!("fencepost-model export '{FOLDER}/*'") },
-        twin: None,
         rests_on: ["KIP-101", "KIP-279"].map(str::to_owned).into(),
         decisive: Some(1),
+        ..Header::new(id(case), title, Protocol::Replication, fencepost_fixtures::Design::variant(FIXED), origin)
     };
     let configure = fencepost_fixtures::replication::Configure {
         spare_brokers: Vec::new(),

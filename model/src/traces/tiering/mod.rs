@@ -94,9 +94,9 @@ impl Traces {
         }
         let (moves, own) = (steps::moves(searched, &path), model.setting());
         let write = |rules| steps::write(&Setting { rules, bugs: Bugs::default(), ..*own }, &moves);
-        let is_twin = matches!(header.origin, Origin::Twin { .. });
-        header.mutant = first_historic(own).filter(|_| !is_twin && !goals::is_built_in(&header.id));
-        let steps::Written { mut behaviour, is_cut } = match header.mutant {
+        let is_twin = header.counterexample().is_some();
+        let mutant = first_historic(own).filter(|_| !is_twin && !goals::is_built_in(&header.id));
+        let steps::Written { mut behaviour, is_cut } = match mutant {
             Some(_) => steps::write(own, &moves),
             None => write(if is_twin { Rules::FIXED } else { own.rules }),
         };
@@ -120,7 +120,8 @@ impl Traces {
                 && write(Rules::of(tiering, gaps)).behaviour.steps.starts_with(&behaviour.steps)
         };
         header.holds_for = variants::of(Protocol::Replication).filter(passes).map(|one| one.name.to_owned()).collect();
-        if is_twin || model.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }.clone_into(&mut header.variant);
+        let variant = if is_twin || model.variant == FIXED { FIXED_IN_TRACES } else { KAFKA };
+        header.design.rename(variant, mutant.as_deref());
         header.decisive = Some(decisive);
         Some(Document::Replication(Trace { header, body: Body::Behaviour(behaviour) }))
     }

@@ -13,8 +13,9 @@ use fencepost_reference::storage::mutant::Mutant;
 use fencepost_reference::storage::rules as reference;
 use serde::Deserialize;
 
-use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
+use crate::protocols::adapter::{self, Unavailable, checked_bugs, design_in, mutants_in};
 use crate::protocols::same_names;
+use crate::targets::Settings;
 
 /// The variant to use if none is named.
 pub const DEFAULT: &str = "delete-horizon-repaired";
@@ -35,11 +36,10 @@ struct Table {
     own: LogRules,
 }
 
-/// The rules of `variant`, with the mutant `slip`.
-pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<ReplicaRules, Unavailable> {
-    static DESIGNS: Designs<Table> = Designs::new(Protocol::Compaction);
-    let Table { shared, own } = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
-    let log = of_log(&shared, own, checked_bugs(variant, mutant)?);
+/// The rules and the mutants that the settings ask for.
+pub fn of(settings: Settings<'_>) -> Result<ReplicaRules, Unavailable> {
+    let Table { shared, own } = adapter::rules_of(Protocol::Compaction, &design_in(settings, DEFAULT))?;
+    let log = of_log(&shared, own, checked_bugs(mutants_in(settings))?);
     Ok(ReplicaRules { log, waits_for_replicas: shared.removal == RemovalRule::Replicated })
 }
 

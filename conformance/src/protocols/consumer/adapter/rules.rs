@@ -8,16 +8,16 @@ use fencepost_fixtures::variants::{
 };
 use fencepost_reference::client::rules as reference;
 
-use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
+use crate::protocols::adapter::{self, Unavailable, checked_bugs, design_in, mutants_in};
 use crate::protocols::same_names;
+use crate::targets::Settings;
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
-/// The rules of `variant`, with the mutant `slip`.
-pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
-    let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
+/// The rules and the mutants that the settings ask for.
+pub fn of(settings: Settings<'_>) -> Result<reference::Rules, Unavailable> {
+    let rules: ConsumerRules = adapter::rules_of(Protocol::Consumer, &design_in(settings, DEFAULT))?;
     Ok(reference::Rules {
         detection: same_names!(rules.detection, Detection => reference::Detection:
             None, Validation, Leader, LeaderNotAfterSeek),
@@ -38,7 +38,7 @@ pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<reference::Rule
         undefined: same_names!(rules.undefined, UndefinedAnswer => reference::UndefinedAnswer: Truncated, CannotTell),
         classic_seek: rules.classic_seek,
         keeps_early_epoch: rules.keeps_early_epoch,
-        bugs: checked_bugs(variant, mutant)?,
+        bugs: checked_bugs(mutants_in(settings))?,
     })
 }
 

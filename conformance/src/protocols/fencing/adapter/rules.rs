@@ -1,19 +1,20 @@
 //! Converts a variant's name to the rules of the reference's coordinator.
 
-use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::reference::CoordinatorRules;
 use fencepost_fixtures::variants::{
     CommitCheck, CurrentEpoch, FencingRules, Release, RevocationSent, StaticLeave, StaticRejoin, UnrevokedExit,
 };
+use fencepost_fixtures::{Design, Protocol};
 use fencepost_reference::coordinator::{
     self as reference, EmptyGroup, EpochZero, FullGroup, InstanceMapping, PreferredAssignor, Rules,
 };
 use serde::Deserialize;
 
-use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
+use crate::protocols::adapter::{self, Unavailable, checked_bugs, design_in, mutants_in};
 use crate::protocols::same_names;
+use crate::targets::Settings;
 
-const DEFAULT: &str = "kafka-4.4";
+pub(super) const DEFAULT: &str = "kafka-4.4";
 
 #[derive(Clone, Copy, Deserialize)]
 struct Table {
@@ -23,25 +24,24 @@ struct Table {
     own: CoordinatorRules,
 }
 
-fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
-    static DESIGNS: Designs<Table> = Designs::new(Protocol::Fencing);
-    let table = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
+fn find(design: &Design) -> Result<Table, Unavailable> {
+    let table: Table = adapter::rules_of(Protocol::Fencing, design)?;
     if table.shared.assignor_offload {
         return Err(Unavailable::Variant("only the model runs the assignor in the background".to_owned()));
     }
     Ok(table)
 }
 
-/// The rules of `variant`, with the mutant `slip`.
-pub fn of(variant: Option<&str>, mutant: Option<&str>) -> Result<Rules, Unavailable> {
-    let rules = rules_of(find(variant)?);
-    Ok(Rules { bugs: checked_bugs(variant, mutant)?, ..rules })
+/// The rules and the mutants that the settings ask for.
+pub fn of(settings: Settings<'_>) -> Result<Rules, Unavailable> {
+    let rules = rules_of(find(&design_in(settings, DEFAULT))?);
+    Ok(Rules { bugs: checked_bugs(mutants_in(settings))?, ..rules })
 }
 
 /// The rules after a fail-over from a coordinator with the rules `now` to the variant `next`. That names only a line of
 /// releases, so within the line of the design `own`, the fixes of its patch release stay.
-pub(super) fn after_fail_over(now: &Rules, own: Option<&str>, next: &str) -> Result<Rules, Unavailable> {
-    let (next, own) = (find(Some(next))?, find(own)?);
+pub(super) fn after_fail_over(now: &Rules, own: &Design, next: &str) -> Result<Rules, Unavailable> {
+    let (next, own) = (find(&Design::variant(next))?, find(own)?);
     let patched = rules_of(if own.shared.release == next.shared.release { own } else { next });
     Ok(Rules {
         epoch_zero: patched.epoch_zero,
