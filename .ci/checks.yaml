@@ -306,6 +306,14 @@ laws:
     budget: 40
     share: 60
     run: cargo test --release --workspace --test engine laws::reviews -- --nocapture
+  policy:
+    guards: All spellings of a question agree, `check` finds no added harm where a hunt has passed, and each recorded harm fails its review.
+    needs: [tests]
+    cases: 4
+    budget: 40
+    share: 90
+    # Its three tests divide the share.
+    run: LAW_SECONDS=$((LAW_SECONDS / 3)) cargo test --release --workspace --test engine laws::policy -- --nocapture
 
 release:
   slow-tests:

@@ -42,6 +42,7 @@ mod export;
 mod hunt;
 mod matrix;
 mod output;
+mod question;
 mod question_file;
 mod record;
 #[warn(missing_docs, clippy::missing_panics_doc, clippy::must_use_candidate)]

@@ -5,7 +5,6 @@ pub use crate::explorer::address::{ServeError, listen, page};
 pub use crate::explorer::http::is_foreign;
 pub use crate::matrix::{Matrix, Row};
 pub use crate::record::main as record;
-pub use crate::request::limits::Watchdog;
 
 pub mod check {
     use fencepost_registry::Registry;
@@ -107,16 +106,19 @@ pub mod embedded {
 
 pub mod hunt {
     pub use crate::hunt::boundaries::Boundary;
+    pub use crate::hunt::design::raised;
     pub use crate::hunt::enlarged::enlarged;
     pub use crate::hunt::equal_events::Covered;
+    pub use crate::hunt::found::Entry;
     pub use crate::hunt::json::HuntVerdict;
     pub use crate::hunt::ladder::{Ladder, Rung};
     pub use crate::hunt::plan::{Change, Permit, Plan};
-    pub use crate::hunt::result::{HuntResult, Label, conclusion};
-    pub use crate::hunt::side::raised;
+    pub use crate::hunt::result::{HuntResult, Judged, Label, conclusion};
     pub use crate::hunt::stored::{Stored, idle};
-    pub use crate::hunt::triage::Entry;
     pub use crate::hunt::{Hunt, Options};
+    pub use crate::question::Request;
+    pub use crate::question::policy::{FailOn, Policy, Ruling, Standing};
+    pub use crate::request::hunts::request_of;
 
     pub mod equal_events {
         pub use crate::hunt::equal_events::ladder::{Ladder, MOST_STATES, Point};

@@ -9,9 +9,9 @@ steps:
 - crash: A
 - elect: B
 expect:
-  leader-has-committed: fails
-  isr-has-committed: fails
-  no-acked-record-lost: fails
-  watermark-replicated: fails
-  latest-offset-monotonic: fails
-  truncation-is-minimal: fails
+  leader-has-committed: fails because min-with-high-watermark
+  isr-has-committed: fails because min-with-high-watermark
+  no-acked-record-lost: fails because min-with-high-watermark
+  watermark-replicated: fails because min-with-high-watermark
+  latest-offset-monotonic: fails because min-with-high-watermark
+  truncation-is-minimal: fails because min-with-high-watermark

@@ -18,7 +18,7 @@ steps:
 - produce: B
 - disk_online: A
 expect:
-  isr-has-committed: fails
-  isr-logs-agree: fails
-  logs-match-by-epoch: fails
-  follower-log-is-prefix: fails
+  isr-has-committed: fails because rule-future_replica
+  isr-logs-agree: fails because rule-future_replica
+  logs-match-by-epoch: fails because rule-future_replica
+  follower-log-is-prefix: fails because rule-future_replica

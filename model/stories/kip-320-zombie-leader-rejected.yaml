@@ -15,4 +15,4 @@ expect:
   isr-has-committed: fails
   watermark-replicated: fails
   truncation-is-minimal: fails
-  truncation-ends: fails
+  truncation-ends: fails because rule-request_epoch

@@ -1,15 +1,12 @@
 //! The causes that a question file expects, as in `fails because lost-ack`.
 
-#![expect(clippy::similar_names, reason = "a case has a cause")]
-
 use fencepost_bugs::Bug;
 use fencepost_bugs::Status;
-use fencepost_bugs::design::is_part_of;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{Registry, UnknownName};
 
-use crate::cause::{Case, Cause, Repair};
+use crate::cause::{Cause, Repair};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String> {
@@ -35,7 +32,7 @@ pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry)
     }
     let mut names: Vec<_> = Bug::all().map(|bug| bug.cause_name().to_owned()).collect();
     names.extend(config.rules.iter().map(|rule| format!("rule-{}", rule.name)));
-    names.extend(Repair::all(config).into_iter().map(|repair| Cause::Design(repair).name("")));
+    names.extend(Repair::all(config).into_iter().chain([Repair::Patch]).map(|repair| Cause::Design(repair).name("")));
     for instance in registry.instances().filter(|instance| instance.question().parts().protocol == config.protocol) {
         names.extend(instance.question().parts().mutant.map(str::to_owned));
         names.extend(instance.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));
@@ -45,18 +42,4 @@ pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry)
         .or_else(|| Bug::named(given).map(|bug| bug.cause_name().to_owned()))
         .map(|name| vec![name])
         .ok_or_else(|| UnknownName::new("cause", given, names.into_iter()))
-}
-
-/// True if `names` has the cause, or the finding that it stands for.
-pub(crate) fn is_among(names: &[String], cause: &Cause, case: &Case) -> bool {
-    let (own, finding) = (cause.name(case.property_name()), cause.reported_finding().map(|finding| finding.name));
-    // A released rule still names the causes that its parts now have.
-    let is_whole = |expected: &str| {
-        own.strip_prefix("rule-")
-            .zip(expected.strip_prefix("rule-"))
-            .is_some_and(|(part, whole)| is_part_of(part, whole))
-    };
-    names.iter().any(|expected| {
-        *expected == own || is_whole(expected) || finding == Some(expected) || cause.brings_back(expected, case)
-    })
 }

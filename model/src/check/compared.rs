@@ -2,21 +2,27 @@
 
 use std::collections::BTreeMap;
 
+use fencepost_engine::comparison::Timing;
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::outcome::{Run, run_of};
+use super::plan::Expects;
 use super::schedule::Decider;
-use crate::cause::{Case, Cause, Diagnoser, Repair, rejected_in};
-use crate::compare::{Compared, Comparison, Effect, Origin, Side};
+use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, rejected_in};
+use crate::compare::{Causes, Compared, Comparison, Effect, Origin, Side, Sides};
+use crate::question::UnsafeRule;
+use crate::question::change::{Reach, takes_effect};
 use crate::story::Story;
 
 /// The limit of each further search. The two runs themselves have done the large ones.
 const MOST_STATES: u64 = 500_000;
 /// A fix is not expected to divide the number of states within some depth by more than this.
 const MOST_SHRINKING: u64 = 4;
+/// The comparison of equal events keeps both graphs, so it is tried only up to this size.
+const GRAPH_STATES: u64 = 200_000;
 
 /// What a change does to the violations of both runs, by the ids of their properties.
 #[derive(Default)]
@@ -25,30 +31,55 @@ pub(crate) struct Effects {
     pub(crate) of_baseline: BTreeMap<&'static str, Compared>,
     /// True if the run is that of a rejected design, and no state of it differs from the baseline's.
     pub(crate) is_idle: bool,
+    /// For each property whose shortest violation passes the policy, the violations that it may hide.
+    pub(super) hidden: BTreeMap<&'static str, Hidden>,
+    /// The recorded harms of the user's rules.
+    pub(super) unsafe_rules: Vec<UnsafeRule>,
+}
+
+/// The longer violations of one property.
+pub(super) struct Hidden {
+    pub(super) found: Vec<HiddenViolation>,
+    /// True if the property has no further cause.
+    pub(super) is_whole: bool,
+}
+
+pub(super) struct HiddenViolation {
+    pub(super) diagnosis: Diagnosis,
+    pub(super) case: Case,
+    pub(super) compared: Compared,
 }
 
 impl Effects {
-    /// Empty unless the run has a baseline that was searched.
+    /// It has no comparison unless the run has a baseline that was searched.
     pub(super) fn of(run: &Run, runs: &[Run], registry: &Registry, limits: &Limits) -> Self {
-        let sides = || {
-            let other = run_of(runs, run.job.baseline.as_ref()?)?;
-            Some((RunSide::new(run, registry)?, RunSide::new(other, registry)?))
+        let Some(baseline) = &run.job.baseline else { return Self::default() };
+        let mut effects = Self::default();
+        let is_users = run.job.expects == Expects::Policy;
+        if is_users && let Some(config) = &run.job.config {
+            effects.unsafe_rules = UnsafeRule::all(config, baseline, &run.job.policy);
+        }
+        let Some(design) = RunSide::new(run, registry) else { return effects };
+        let Some(baseline) = run_of(runs, baseline).and_then(|other| RunSide::new(other, registry)) else {
+            return effects;
         };
-        let Some((design, baseline)) = sides() else { return Self::default() };
         // A violation that was found before a time limit is still compared.
         let limits = Limits { states: Some(MOST_STATES), deadline: None, ..limits.clone() };
         let comparison = Comparison { design: &design, baseline: &baseline, limits: &limits };
-        let judged = |side: &RunSide<'_>, origin| {
-            let violations = side.violations().into_iter();
-            violations.map(|(id, cause, case)| (id, comparison.judge(origin, &cause, &case))).collect()
+        let judged = |side: &Run, origin| {
+            let cases = side.cases.iter();
+            cases.map(|(id, case)| (*id, comparison.judge(origin, &side.causes[id].cause, case))).collect()
         };
+        effects.of_design = judged(run, Origin::Design);
+        effects.of_baseline = judged(baseline.run, Origin::Baseline);
         // The user's own rules have their own test, which decides the exit code.
-        let is_rejected = run.job.own.is_none() && !rejected_in(design.config).is_empty();
-        Self {
-            of_design: judged(&design, Origin::Design),
-            of_baseline: judged(&baseline, Origin::Baseline),
-            is_idle: is_rejected && run.instance.differs_from(baseline.run.instance.as_ref(), &limits) != Ok(true),
+        if run.job.own.is_none() && !rejected_in(design.config).is_empty() {
+            effects.is_idle = takes_effect(design.config, baseline.config, Reach::Bounds, &limits) != Ok(true);
         }
+        let mut passing: Vec<_> = run.cases.keys().copied().collect();
+        passing.retain(|id| is_users && !run.ruling(id, &effects).fails);
+        effects.hidden = hidden(&comparison, &passing);
+        effects
     }
 
     pub(crate) fn adds(&self, id: &str) -> bool {
@@ -60,6 +91,43 @@ impl Effects {
         let side = if effect == Effect::Fixed { &self.of_baseline } else { &self.of_design };
         side.iter().filter(|(_, compared)| compared.effect == effect).map(|(id, _)| *id).collect()
     }
+}
+
+/// Looks behind the shortest violations of the properties with these ids: for other causes, and for the same cause after
+/// events that the baseline survives.
+fn hidden(comparison: &Comparison<'_, RunSide<'_>>, ids: &[&'static str]) -> BTreeMap<&'static str, Hidden> {
+    let design = comparison.design;
+    let diagnoser = &design.diagnoser;
+    let mut all = BTreeMap::new();
+    for id in ids {
+        let first = &design.run.cases[id];
+        let search = |question: &Question| design.violation(question, first.property, comparison.limits);
+        let causes = Causes::behind(first.clone(), diagnoser, &search, &|_, _| true);
+        let mut found = Vec::new();
+        for (diagnosis, repaired) in causes.found.into_iter().skip(1) {
+            let Some(case) = diagnoser.moved(&repaired, first.question.clone()) else { continue };
+            let compared = comparison.judge(Origin::Design, &diagnosis.cause, &case);
+            found.push(HiddenViolation { diagnosis, case, compared });
+        }
+        all.insert(*id, Hidden { found, is_whole: causes.is_whole });
+    }
+    let run = design.run;
+    let is_small = run.counted().progress.unique <= GRAPH_STATES;
+    if ids.is_empty() || !is_small || run.story_report.is_some() || run.instance.walks().is_some() {
+        return all;
+    }
+    let Some(sides) = Sides::new(comparison.baseline, design, design.config.question()) else { return all };
+    let limits = Limits { states: Some(GRAPH_STATES), ..comparison.limits.clone() };
+    let harms = sides.compared(Timing::Any, None, &limits).map_or_default(|outcome| outcome.comparison.harms);
+    for (id, hidden) in &mut all {
+        let property = run.cases[id].property;
+        let Some(harmful) = harms.iter().find(|harmful| harmful.violated >> property & 1 == 1) else { continue };
+        let steps = sides.changed.instance.script(&harmful.path);
+        let case = diagnoser.case(sides.question.clone(), property, &steps).expect("the graph has this violation");
+        let compared = Compared::avoided(harmful, &case, &sides);
+        hidden.found.push(HiddenViolation { diagnosis: diagnoser.diagnose(&case), case, compared });
+    }
+    all
 }
 
 struct RunSide<'a> {
@@ -76,15 +144,6 @@ impl<'a> RunSide<'a> {
         }
         let diagnoser = Story::diagnoser(run.story_report.as_ref().map(|report| &report.story), registry);
         Some(Self { run, config: run.job.config.as_ref()?, diagnoser })
-    }
-
-    /// Those whose causes a report prints.
-    fn violations(&self) -> Vec<(&'static str, Cause, Case)> {
-        let with_cause = |(_, id, path)| {
-            let cause = self.run.causes.get(id)?.cause.clone();
-            Some((id, cause, self.diagnoser.case_at(self.run.instance.as_ref(), path, id)?))
-        };
-        self.run.paths().filter_map(with_cause).collect()
     }
 
     /// True if the run's own violation of this property lies far beyond the limit of states. A search with a fix of its cause

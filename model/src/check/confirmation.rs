@@ -8,11 +8,12 @@ use fencepost_engine::limits::Limits;
 use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, Registry};
 
-use super::effects::idle_rule;
+use super::effects::remark_unless_effective;
 use super::judge::Remark;
 use super::outcome::{Run, run_of};
 use crate::cause::{Case, Diagnoser, Diagnosis};
 use crate::compare::Wanted;
+use crate::question::change::{OwnChange, Reach};
 use crate::route::{BugRun, Column, Comparison, NamedBug, Table};
 
 #[derive(Default)]
@@ -105,7 +106,9 @@ fn idle_change(tables: &[Table], runs: &[Run], limits: &Limits) -> Option<(Arc<d
                 |rule: &&About| !without.rules.iter().any(|other| other.name == rule.name && other.value == rule.value);
             let keys: Vec<_> = with.rules.iter().filter(is_own).map(|rule| rule.name.as_str()).collect();
             run.unviolated.as_ref()?;
-            Some((Arc::clone(&run.instance), idle_rule(&keys.join(", "), [with, without], None, limits)?))
+            let key = keys.join(", ");
+            let change = OwnChange { words: format!("the rule `{key}`"), key, without: without.question().clone() };
+            Some((Arc::clone(&run.instance), remark_unless_effective(&change, [with, without], Reach::Bounds, limits)?))
         },
     );
     remarks.collect::<Option<Vec<_>>>()?.into_iter().next()

@@ -8,11 +8,11 @@ use fencepost_registry::ModelInstance;
 
 use super::experiments::Experiments;
 use super::outcome::Run;
-use super::own::ExpectedVerdict;
+use super::own::other_cause;
 use super::plan::Expects;
 use super::verdict::{Answer, Verdict, differences};
 use crate::cause::Diagnosis;
-use crate::compare::Effect;
+use crate::question::{Accepted, ExpectedVerdict, Harm, Standing, Violation};
 
 /// What is wrong with a run, besides its violations.
 #[derive(Clone)]
@@ -35,6 +35,8 @@ pub(crate) struct Judgement {
     pub(crate) idle_keys: Vec<String>,
     /// The causes of expected violations that their `fails because` does not name.
     pub(crate) refused_causes: Vec<Diagnosis>,
+    /// The added harms that fail the run although it expects them, or that no line of the report shows.
+    pub(crate) unaccepted: Vec<Accepted>,
     /// Enabled faults that never occurred, and missing work.
     pub(crate) warnings: Vec<String>,
 }
@@ -50,12 +52,13 @@ impl Judge<'_> {
     pub(super) fn judge(&self, run: &Run, experiments: Experiments) -> Judgement {
         let Experiments { remarks: of_experiments, refused_causes, seconds } = experiments;
         let violations = self.violations(run);
-        let has_violation = violations.iter().any(|one| !one.as_expected);
+        let Objections { remarks: of_policy, unaccepted } = Objections::to(run);
+        let has_harm = violations.iter().any(|one| !one.as_expected) || !unaccepted.is_empty();
         let mut cut = run.counted().cut;
         let mut sentences = Vec::new();
         let mut untested = Vec::new();
         let mut idle_keys = Vec::new();
-        let remarks = self.remarks_on(run).into_iter().chain(of_experiments);
+        let remarks = self.remarks_on(run).into_iter().chain(of_policy).chain(of_experiments);
         for remark in remarks {
             match remark {
                 Remark::Difference(sentence) => sentences.push(sentence),
@@ -64,7 +67,7 @@ impl Judge<'_> {
                     sentences.push(sentence);
                 }
                 // A violation is the more useful result.
-                Remark::Untested(Some(_), _) if has_violation => {}
+                Remark::Untested(Some(_), _) if has_harm => {}
                 Remark::Untested(key, sentence) => {
                     idle_keys.extend(key);
                     untested.push(sentence);
@@ -76,12 +79,13 @@ impl Judge<'_> {
         untested.extend(run.own().filter(|_| !idle_keys.is_empty()).map(|own| own.advice_on(&idle_keys)));
         let verdicts = [vec![self.summary(run, cut, sentences, seconds)], violations].concat();
         let untested = Some(untested.join(" ")).filter(|text| !text.is_empty());
-        Judgement { verdicts, untested, idle_keys, refused_causes, warnings }
+        Judgement { verdicts, untested, idle_keys, refused_causes, unaccepted, warnings }
     }
 
     /// True if the run fails, whatever its experiments show.
     pub(super) fn has_objection(&self, run: &Run) -> bool {
-        !self.remarks_on(run).is_empty() || self.violations(run).iter().any(|one| !one.as_expected)
+        let has_remark = !self.remarks_on(run).is_empty() || !Objections::to(run).remarks.is_empty();
+        has_remark || self.violations(run).iter().any(|one| !one.as_expected)
     }
 
     /// How the run differs from its story, its row, its bug and its question, besides its violations.
@@ -101,13 +105,6 @@ impl Judge<'_> {
         let mut remarks: Vec<_> = sentences.into_iter().map(Remark::Difference).collect();
         let of_bugs = self.remarks.iter().filter(|(instance, _)| Arc::ptr_eq(instance, &run.instance));
         remarks.extend(of_bugs.map(|(_, remark)| remark.clone()));
-        if run.job.expects == Expects::Baseline {
-            for id in run.effects.with(Effect::Undecided) {
-                let sentence =
-                    format!("the baseline may lack this violation of {}, but that is undecided", run.property_name(id));
-                remarks.push(Remark::Cut(StopReason::States, sentence));
-            }
-        }
         if let Some(own) = run.own() {
             remarks.extend(own.differences(run).into_iter().map(Remark::Difference));
         }
@@ -156,10 +153,9 @@ impl Judge<'_> {
             (Expects::Matrix, _) => run.row.as_ref().map_or(Answer::Unknown, |row| {
                 row.fails.get(property.id).map_or(Answer::Holds, |steps| Answer::FailsIn(*steps))
             }),
-            (Expects::Question, Some(ExpectedVerdict::FailsIn(steps))) => Answer::FailsIn(*steps),
-            (Expects::Baseline, _) if !run.effects.adds(property.id) => accepted,
-            (Expects::Question, Some(ExpectedVerdict::Fails)) | (Expects::Anything | Expects::Nothing, _) => accepted,
-            (Expects::Question | Expects::Baseline, _) => Answer::Holds,
+            (Expects::Policy, _) if !passes(run, property.id) => Answer::Holds,
+            (Expects::Policy, Some(ExpectedVerdict::FailsIn(steps))) => Answer::FailsIn(*steps),
+            (Expects::Policy | Expects::Anything | Expects::Nothing, _) => accepted,
         };
         let difference = (run.counted().failed >> index & 1 == 1 && shortest.path.is_none()).then(|| {
             let title = run.instance.property_title(property.id);
@@ -186,5 +182,94 @@ impl Judge<'_> {
             memory_bytes: shortest.cost.memory_bytes,
             ..Verdict::default()
         }
+    }
+}
+
+/// True if the policy allows the shortest violation of the property with this id.
+///
+/// Unless the question expects that property to fail, the violation must also be known to hide no other.
+fn passes(run: &Run, id: &str) -> bool {
+    let is_expected = run.job.policy.failing.contains(&run.property_name(id));
+    let hides_nothing = run.effects.hidden.get(id).is_some_and(|hidden| hidden.is_whole);
+    !run.ruling(id, &run.effects).fails && (is_expected || hides_nothing)
+}
+
+/// What the policy has against a run, besides the lines of its violations.
+#[derive(Default)]
+struct Objections {
+    remarks: Vec<Remark>,
+    unaccepted: Vec<Accepted>,
+}
+
+impl Objections {
+    fn to(run: &Run) -> Self {
+        let mut all = Self::default();
+        if run.job.expects != Expects::Policy {
+            return all;
+        }
+        all.add_shortest(run);
+        all.add_hidden(run);
+        for rule in run.effects.unsafe_rules.iter().filter(|rule| rule.ruling.fails) {
+            let parts =
+                [format!("The rule {}.", rule.cost), rule.evidence().to_owned(), format!("See `{}`.", rule.command())];
+            let sentences: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+            all.remarks.push(Remark::Difference(sentences.join(" ")));
+            all.unaccepted.push(rule.pair.clone());
+        }
+        if !all.unaccepted.is_empty() && run.own().is_some() {
+            all.remarks.push(Remark::Difference(Accepted::advice(&all.unaccepted)));
+        }
+        all
+    }
+
+    fn add_shortest(&mut self, run: &Run) {
+        let mut unexcused = Vec::new();
+        for (id, diagnosis) in &run.causes {
+            let name = run.property_name(id);
+            let ruling = run.ruling(id, &run.effects);
+            let is_expected = run.own().is_some() && run.job.policy.failing.contains(&name);
+            if ruling.fails && is_expected {
+                unexcused.push(name);
+                self.add_pair(diagnosis);
+            } else if !ruling.fails && ruling.standing == Standing::Undecided && run.unviolated.is_some() {
+                self.add_doubt(name);
+            }
+        }
+        if !unexcused.is_empty() {
+            let names = unexcused.join(", ");
+            let sentence = format!("The change adds these violations, so expecting them is not enough: {names}.");
+            self.remarks.push(Remark::Difference(sentence));
+        }
+    }
+
+    fn add_hidden(&mut self, run: &Run) {
+        for (id, hidden) in &run.effects.hidden {
+            for one in &hidden.found {
+                let violation = Violation::of(&one.diagnosis.cause, &one.case, Some(&one.compared));
+                let ruling = run.job.policy.judge(Harm::Violation(violation));
+                if ruling.fails {
+                    let what = if ruling.standing == Standing::Added { "that the change adds" } else { "too" };
+                    let title = run.instance.property_title(id);
+                    let other = other_cause(&one.diagnosis, &one.case, true);
+                    self.remarks.push(Remark::Difference(format!("{title} has a longer violation {what}: {other}")));
+                    self.add_pair(&one.diagnosis);
+                } else if ruling.standing == Standing::Undecided {
+                    self.add_doubt(run.property_name(id));
+                }
+            }
+        }
+    }
+
+    fn add_pair(&mut self, diagnosis: &Diagnosis) {
+        let cause = diagnosis.name_in_file().unwrap_or_else(|| diagnosis.name());
+        let pair = Accepted { harm: diagnosis.property.to_owned(), cause };
+        if !self.unaccepted.contains(&pair) {
+            self.unaccepted.push(pair);
+        }
+    }
+
+    fn add_doubt(&mut self, property: &str) {
+        let sentence = format!("the baseline may lack this violation of {property}, but that is undecided");
+        self.remarks.push(Remark::Cut(StopReason::States, sentence));
     }
 }

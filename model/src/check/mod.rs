@@ -18,9 +18,10 @@
 //! | `details` | the further keys of those lines in JSON |
 //! | [`outcome`] | the judged runs |
 //! | [`counterexample`] | a violation in short |
-//! | `causes` | the causes that a question file expects |
+//! | `own` | what a question file expects of its own bounds |
+//! | `causes` | the names of the causes in such a file |
 //! | `story` | the check of a question file with `steps` |
-//! | `effects` | the user's faults and rules that a pass must have tested |
+//! | `effects` | the user's faults and changes that a pass must have tested |
 //! | `idle_bounds` | the bounds that have no effect |
 //! | `scope` | what a run did and did not establish |
 //! | `elsewhere` | the findings that break a property outside a run's bounds |
@@ -40,7 +41,7 @@ pub(crate) mod length;
 mod look;
 mod memory;
 pub(crate) mod outcome;
-pub(crate) mod own;
+mod own;
 pub(crate) mod plan;
 pub(crate) mod progress;
 mod reduced;
@@ -176,19 +177,24 @@ impl Checker<'_> {
         }
         let remarks = &confirmations.remarks;
         let judge = Judge { is_blessing: options.bless, remarks };
+        // Only a run with a violation needs its baseline. The others' experiments come first, so that a column which is only
+        // printed cannot use up the time of their verdict.
+        let experiments_on = |run: &Run| Experiments::on(run, &judge, registry, &options.limits);
         let mut experiments: Vec<_> =
-            runs.iter().map(|run| Experiments::on(run, &judge, registry, &options.limits)).collect();
-        // The columns that are only printed come last, so that they cannot use up the time of a verdict. They are as large
-        // as the searches that a limit has ended, or that needed several machines.
+            runs.iter().map(|run| run.cases.is_empty().then(|| experiments_on(run))).collect();
+        // Those columns are as large as the searches that a limit has ended, or that needed several machines.
         let has_hosts = options.spread.as_ref().is_some_and(|spread| spread.team.hosts.len() > 1);
         if !others.is_empty() && !is_cut(&runs) && !has_hosts {
             runs.extend(self.search(others, &[], false, None)?.0);
-            experiments.resize_with(runs.len(), Experiments::default);
+            experiments.resize_with(runs.len(), || None);
         }
         for index in 0..runs.len() {
             runs[index].effects = Effects::of(&runs[index], &runs, registry, &options.limits);
         }
-        let judgements: Vec<_> = runs.iter().zip(experiments).map(|(run, made)| judge.judge(run, made)).collect();
+        let mut judgements = Vec::new();
+        for (run, made) in runs.iter().zip(experiments) {
+            judgements.push(judge.judge(run, made.unwrap_or_else(|| experiments_on(run))));
+        }
         for (run, judgement) in runs.iter_mut().zip(judgements) {
             run.judged = judgement;
         }

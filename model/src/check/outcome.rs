@@ -19,16 +19,16 @@ use super::compared::Effects;
 use super::counterexample::Counterexample;
 use super::details::{OfRun, OfViolation};
 use super::judge::Judgement;
-use super::own::OwnCheck;
 use super::plan::{Expects, Job, Plan};
 use super::rows::Rows;
 use super::schedule::{Decider, Results};
 use super::scope::Unviolated;
 use super::story::{StoryReport, Variation};
 use super::verdict::{Report, Verdict};
-use crate::cause::{Diagnosis, harm_rank};
+use crate::cause::{Case, Diagnosis, harm_rank};
 use crate::compare::Effect;
 use crate::matrix::Row;
+use crate::question::{Harm, Request, Ruling, Violation};
 use crate::story::Story;
 
 /// What a check established about one configuration.
@@ -48,6 +48,8 @@ pub(crate) struct Run {
     pub(crate) ended_at_rows: bool,
     /// The causes of the violations, by the property's id.
     pub(crate) causes: BTreeMap<&'static str, Diagnosis>,
+    /// The violations that have one of those causes.
+    pub(super) cases: BTreeMap<&'static str, Case>,
     /// Its comparison with its baseline.
     pub(crate) effects: Effects,
     pub(crate) judged: Judgement,
@@ -97,6 +99,7 @@ impl Run {
             failed_assertion,
             ended_at_rows,
             causes,
+            cases: BTreeMap::new(),
             effects: Effects::default(),
             judged,
             counterexample,
@@ -130,10 +133,25 @@ impl Run {
         let start = Instant::now();
         let diagnoser = Story::diagnoser(self.story_report.as_ref().map(|story_report| &story_report.story), registry);
         let wanted = self.paths().filter(|(index, ..)| properties >> index & 1 == 1 && self.failed_assertion.is_none());
-        self.causes = wanted
-            .filter_map(|(_, id, path)| Some((id, diagnoser.diagnose_path(self.instance.as_ref(), path, id)?)))
+        self.cases = wanted
+            .filter_map(|(_, id, path)| Some((id, diagnoser.case_at(self.instance.as_ref(), path, id)?)))
             .collect();
+        self.causes = self.cases.iter().map(|(id, case)| (*id, diagnoser.diagnose(case))).collect();
         self.results.seconds += start.elapsed().as_secs_f64();
+    }
+
+    /// The policy's ruling on the shortest violation of the property with this id. `effects` has its comparison.
+    pub(super) fn ruling(&self, id: &str, effects: &Effects) -> Ruling {
+        let compared = effects.of_design.get(id);
+        let mut violation = match self.causes.get(id) {
+            Some(diagnosis) => Violation::of(&diagnosis.cause, &self.cases[id], compared),
+            None => Violation { property: self.property_name(id), cause: None, is_new: true, effect: None },
+        };
+        // A limit, or a search on several machines, has left the baseline out.
+        if compared.is_none() && self.job.baseline.is_some() {
+            violation.effect = Some(Effect::Undecided);
+        }
+        self.job.policy.judge(Harm::Violation(violation))
     }
 
     pub(super) fn explain(&mut self, registry: &Registry) {
@@ -148,7 +166,7 @@ impl Run {
     }
 
     /// The user's question, if this run is judged by it.
-    pub(crate) fn own(&self) -> Option<&OwnCheck> {
+    pub(crate) fn own(&self) -> Option<&Request> {
         self.job.own.as_ref().filter(|_| self.job.is_judged())
     }
 
@@ -164,6 +182,7 @@ impl Run {
             all.extend(rest.absent_faults(&|key| self.own().is_none_or(|own| own.story.is_none() || own.changes(key))));
         }
         all.extend(self.job.config.iter().flat_map(|config| config.warnings.clone()));
+        all.retain(|warning| !self.effects.unsafe_rules.iter().any(|rule| rule.replaces(warning)));
         all.extend(self.story_report.iter().flat_map(|story_report| story_report.warnings.clone()));
         all
     }
@@ -287,7 +306,7 @@ impl CheckResult {
 
     /// The violations of the run's baseline that the user's change fixes, or for which that is undecided.
     pub(crate) fn fixed_by(&self, run: &Run) -> Vec<Verdict> {
-        let is_users = run.job.is_asked || run.job.expects == Expects::Baseline;
+        let is_users = run.job.is_asked || run.job.is_changed_column();
         let Some(baseline) = run.job.baseline.as_ref().and_then(|config| self.column(config)) else {
             return Vec::new();
         };

@@ -1,106 +1,19 @@
-//! A check of a user's own configuration. It has no row in the matrix, so any violation that the user does not expect
-//! fails it.
-
-use std::collections::BTreeMap;
-use std::fmt;
-use std::path::PathBuf;
+//! Compares the check of a user's own configuration with what its file expects. It has no row in the matrix.
 
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::program;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
-use super::causes::is_among;
 use super::judge::Remark;
 use super::outcome::Run;
 use super::scope::{Standing, has_only_faults_to_test, idleness};
 use crate::cause::{Case, Diagnoser, Diagnosis, Length};
 use crate::compare::Causes;
+use crate::question::{ExpectedVerdict, Request, is_among};
 use crate::story::{Story, is_given};
 
-#[derive(Clone)]
-pub(crate) struct OwnCheck {
-    pub(crate) config: ResolvedConfig,
-    pub(crate) expected: Expected,
-    /// The question file that it comes from.
-    pub(crate) file: Option<PathBuf>,
-    /// That file's `title`.
-    pub(crate) title: Option<String>,
-    /// The name that the user typed and the keys that differ from it, unless the result's heading says the same.
-    pub(crate) asked: Option<String>,
-    /// The question as the user wrote it, with the flags.
-    pub(crate) given: Question,
-    /// Its design in the user's words, as in "Kafka 4.4 with KIP-279 undone". Without a file, it starts with the typed name.
-    pub(crate) design: String,
-    /// What its name stands for, if that is not obvious.
-    pub(crate) note: Option<String>,
-    pub(crate) story: Option<Story>,
-    /// For a file, its name and the flags, as another command takes them. Otherwise empty.
-    pub(crate) arguments: String,
-}
-
-#[derive(Clone, Default)]
-pub(crate) struct Expected {
-    pub(crate) states: Option<u64>,
-    /// The number of the story's step that cannot happen.
-    pub(crate) impossible: Option<usize>,
-    /// True if the story's consumer does not read on after the last step.
-    pub(crate) is_stuck: bool,
-    /// The keys of the faults that need not occur, and of the rules that need not take effect.
-    pub(crate) untested: Vec<String>,
-    /// The result that the user expects for each property, keyed by the property's index.
-    pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
-    /// For an expected failure, the names of the only causes that it may have.
-    pub(crate) causes: BTreeMap<usize, Vec<String>>,
-    /// The further harms that a hunt of the design may find. The question's own bounds need not show them.
-    pub(crate) accepted: Vec<Accepted>,
-}
-
-/// A harm that the user accepts, but only with this cause.
-#[derive(Clone, PartialEq, Eq)]
-pub struct Accepted {
-    /// The name of a property, or of a harm that no property describes.
-    pub(crate) harm: String,
-    pub(crate) cause: String,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ExpectedVerdict {
-    /// Exercised, and checked and true in every reachable state. A file can also spell it `holds unconditionally`.
-    Holds,
-    NotViolated,
-    NotExercised,
-    Fails,
-    FailsIn(u64),
-}
-
-impl ExpectedVerdict {
-    pub(crate) fn is_failure(self) -> bool {
-        matches!(self, Self::Fails | Self::FailsIn(_))
-    }
-
-    pub(crate) fn parse(text: &str) -> Option<Self> {
-        let text = text.to_ascii_lowercase();
-        let text = if text == "holds unconditionally" { "holds" } else { &text };
-        let plain = [Self::Holds, Self::NotViolated, Self::NotExercised, Self::Fails];
-        let plain = plain.into_iter().find(|verdict| verdict.to_string() == text);
-        plain.or_else(|| text.strip_prefix("fails in ")?.parse().ok().map(Self::FailsIn))
-    }
-}
-
-impl fmt::Display for ExpectedVerdict {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Holds => formatter.write_str("holds"),
-            Self::NotViolated => formatter.write_str("not violated"),
-            Self::NotExercised => formatter.write_str("not exercised"),
-            Self::Fails => formatter.write_str("fails"),
-            Self::FailsIn(steps) => write!(formatter, "fails in {steps}"),
-        }
-    }
-}
-
-impl OwnCheck {
+impl Request {
     /// True if the user has given this bound another value than the configuration has.
     pub(crate) fn changes(&self, key: &str) -> bool {
         self.config.question().bounds.iter().any(|(changed, _)| changed == key)
@@ -154,7 +67,7 @@ impl OwnCheck {
                 Some(Causes { found, .. }) => {
                     let other = found.iter().find(|(cause, one)| !is_expected(cause, one))?;
                     refused.push(other.0.clone());
-                    Remark::Difference(format!("{lead} {}", other_cause(other, self.story.is_some())))
+                    Remark::Difference(format!("{lead} {}", other_cause(&other.0, &other.1, self.story.is_some())))
                 }
             })
         };
@@ -214,7 +127,7 @@ impl OwnCheck {
     }
 }
 
-fn other_cause((diagnosis, violation): &(Diagnosis, Case), needs_path: bool) -> String {
+pub(super) fn other_cause(diagnosis: &Diagnosis, violation: &Case, needs_path: bool) -> String {
     let (instance, steps) = (&violation.config.instance, violation.path.steps());
     let cause = diagnosis.name_in_file().or_else(|| diagnosis.words(Length::Short));
     let cause = cause.as_deref().unwrap_or("an unknown cause");

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use fencepost_engine::protocol::Tier;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::{ModelInstance, Registry, matches};
 
 use super::CheckError;
-use super::own::OwnCheck;
 use super::rows::{Columns, Rows};
+use crate::question::change::is_changed;
+use crate::question::{Policy, Request};
 use crate::route::{Column, Comparison, Rejected, Table};
 
 /// A check of more configurations than this lists them by protocol, except for those that the user named.
@@ -21,10 +22,8 @@ pub(crate) enum Expects {
     Matrix,
     /// Any violations, because it is a column of a bug's table.
     Anything,
-    /// No violation that its baseline lacks.
-    Baseline,
-    /// What its question expects, which is no violation unless a file says otherwise.
-    Question,
+    /// What its policy allows. It is one of the user's questions, or the user's column of a bug's table.
+    Policy,
     /// Nothing. Only a table prints it, so it changes neither the exit code nor the other reports.
     Nothing,
 }
@@ -38,9 +37,11 @@ pub(crate) struct Job {
     /// Its rules and bounds. `None` for one of many rows of the matrix, which get neither warnings nor a column.
     pub(crate) config: Option<ResolvedConfig>,
     /// The user's question. A baseline has it too, if that is a story.
-    pub(crate) own: Option<OwnCheck>,
+    pub(crate) own: Option<Request>,
     /// The same bounds without the user's change, or without the KIP or the fix of its column.
     pub(crate) baseline: Option<ResolvedConfig>,
+    /// Judges its violations, with [`Expects::Policy`].
+    pub(crate) policy: Policy,
     /// True if an argument has its full name, or that of a bug which it is a column of.
     pub(crate) is_named: bool,
     /// False if it runs only for a bug's table.
@@ -73,18 +74,33 @@ impl Job {
     }
 
     fn of(instance: &Arc<dyn ModelInstance>, protocol: &'static str, expects: Expects) -> Self {
-        let (config, own, baseline, is_named, is_asked, explained) = Default::default();
-        Self { instance: Arc::clone(instance), protocol, expects, config, own, baseline, is_named, is_asked, explained }
+        Self {
+            instance: Arc::clone(instance),
+            protocol,
+            expects,
+            config: None,
+            own: None,
+            baseline: None,
+            policy: Policy::default(),
+            is_named: false,
+            is_asked: false,
+            explained: 0,
+        }
     }
 
     pub(crate) fn is_judged(&self) -> bool {
         self.expects != Expects::Nothing
     }
 
+    /// True for the user's column of a bug's table.
+    pub(crate) fn is_changed_column(&self) -> bool {
+        self.expects == Expects::Policy && self.own.is_none()
+    }
+
     /// True if a table can print it in the column of `config`. A file or a change has expectations of its own.
     pub(crate) fn fills(&self, config: &ResolvedConfig) -> bool {
         let is_file = self.own.as_ref().is_some_and(|own| own.file.is_some());
-        if is_file || self.expects == Expects::Baseline {
+        if is_file || self.is_changed_column() {
             Arc::ptr_eq(&self.instance, &config.instance)
         } else {
             self.instance.name() == config.instance.name()
@@ -121,17 +137,18 @@ impl Plan {
     }
 
     /// Adds a question, and the search for the column of its baseline if it has one.
-    pub(crate) fn add_question(&mut self, own: OwnCheck, baseline: Option<ResolvedConfig>) {
+    pub(crate) fn add_question(&mut self, own: Request, registry: &Registry) {
+        let baseline = baseline(&own, registry);
         if let Some(config) = &baseline {
-            let story = own.story.is_some().then(|| OwnCheck {
+            let story = own.story.is_some().then(|| Request {
                 config: config.clone(),
                 expected: <_>::default(),
                 ..own.clone()
             });
             self.jobs.push(Job { own: story, explained: u64::MAX, ..Job::new(config, Expects::Nothing) });
         }
-        let job = Job { baseline, is_asked: true, explained: u64::MAX, ..Job::new(&own.config, Expects::Question) };
-        self.jobs.push(Job { own: Some(own), ..job });
+        let job = Job { baseline, is_asked: true, explained: u64::MAX, ..Job::new(&own.config, Expects::Policy) };
+        self.jobs.push(Job { policy: own.policy.clone(), own: Some(own), ..job });
     }
 
     /// Adds the searches of a comparison, including those of the columns that decide nothing.
@@ -151,7 +168,7 @@ impl Plan {
             let needs_only_rows = is_kip && !self.has_alternatives && table.column(Column::Change).is_none();
             for (column, config) in &table.columns {
                 let expects = match column {
-                    Column::Change => Expects::Baseline,
+                    Column::Change => Expects::Policy,
                     Column::Before => Expects::Anything,
                     Column::With if is_past => Expects::Anything,
                     Column::With | Column::Latest if is_kip => Expects::Anything,
@@ -160,7 +177,10 @@ impl Plan {
                 let job = self.column(config, expects, registry);
                 job.explained |= if needs_only_rows { rows_of(table) } else { u64::MAX };
                 match column {
-                    Column::Change => job.baseline = table.column(Column::With).or(Some(table.before())).cloned(),
+                    Column::Change => {
+                        job.baseline = table.column(Column::With).or(Some(table.before())).cloned();
+                        job.policy = Policy::of_column(config.instance.as_ref());
+                    }
                     Column::With if job.baseline.is_none() && job.own.is_none() => {
                         job.baseline = Some(table.before().clone());
                     }
@@ -186,7 +206,7 @@ impl Plan {
         // The user's change can equal another column, and must still be judged against its baseline.
         let is_enough = |job: &Job| match expects {
             Expects::Nothing => true,
-            Expects::Baseline => false,
+            Expects::Policy => false,
             _ => job.expects != Expects::Nothing,
         };
         let at = self.jobs.iter().position(|job| job.fills(config) && is_enough(job)).unwrap_or_else(|| {
@@ -224,6 +244,18 @@ impl Plan {
         all.retain(|name, _| !whole.contains(&name.as_str()));
         all
     }
+}
+
+/// The baseline of a question with a rule or a mutant, within the same bounds. It keeps the settings if the bounds need them.
+///
+/// Settings alone are only bounds here, so a known bug that they allow still fails the check.
+fn baseline(request: &Request, registry: &Registry) -> Option<ResolvedConfig> {
+    if !is_changed(&request.given, &request.config) {
+        return None;
+    }
+    let without = request.baseline.clone()?;
+    let with_settings = Question { bounds: [&without.bounds[..], &request.given.bounds].concat(), ..without.clone() };
+    [without, with_settings].iter().find_map(|question| registry.configure(&request.in_story(question)).ok())
 }
 
 /// The rows of a KIP's table, one bit each.

@@ -11,10 +11,10 @@ use fencepost_registry::{ModelInstance, Registry};
 
 use super::Options;
 use super::outcome::Run;
-use super::own::Expected;
 use super::plan::Job;
 use super::schedule::{Item, Results, collect};
 use crate::cause::{Diagnosis, harm_rank};
+use crate::question::Expected;
 use crate::story::{Impossible, Story, StoryResult, Timing};
 
 /// The limit of each search that follows a pass.

@@ -22,12 +22,13 @@ use crate::explorer::{address, backend, search, server};
 use crate::render::steps::{counted, first_violations};
 use crate::render::trace;
 use crate::request::deadline::read_in_time;
-use crate::request::limits::{LimitArgs, Watchdog};
+use crate::request::limits::LimitArgs;
 use crate::request::overrides::Overrides;
 use crate::request::own_steps::OwnSteps;
 use crate::request::question_files::files_of;
 use crate::request::scenario::{Request, Scenario};
 use crate::request::selection::{self, Search, Selection};
+use crate::request::watchdog::{self, Stage};
 use crate::request::{advice, cell};
 use crate::route::{Column, Proposal};
 use crate::terminal::{print, warn};
@@ -84,13 +85,14 @@ impl Arguments {
 
     fn serve(&mut self, registry: &Registry) -> Result<u8, CliError> {
         if let Some(configuration) = &self.backend {
+            watchdog::enter(Stage::Waiting);
             backend::serve(registry.resolve(configuration)?.as_ref())?;
             return Ok(0);
         }
         if let Some(configuration) = &self.search {
             let limits = self.limits.without_signals();
             let watched = limits.clone();
-            let _watchdog = Watchdog::start(&limits, move |_| search::report_stuck(&watched));
+            watchdog::before_exit(move |_| search::report_stuck(&watched));
             search::run(plan_of(configuration, registry)?, &options(limits), registry)?;
             return Ok(0);
         }
@@ -176,6 +178,7 @@ impl Arguments {
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
+        watchdog::enter(Stage::Waiting);
         server::serve((listener, &self.address), registry, view, own, self.limit_flags())
             .map_err(|source| address::ServeError::Bind { address, source })?;
         Ok(0)
@@ -271,7 +274,7 @@ fn plan_of(configuration: &str, registry: &Registry) -> Result<Plan, CliError> {
         plan.add_rows(&[configuration.to_owned()], true, registry)?;
     } else {
         for question in Overrides::default().checks(&[configuration], None, registry)? {
-            plan.add_question(question, None);
+            plan.add_question(question, registry);
         }
     }
     Ok(plan)

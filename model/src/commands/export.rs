@@ -11,7 +11,7 @@ use crate::error::CliError;
 use crate::export::verify::{Prove, verify};
 use crate::export::{self, bugs};
 use crate::render::unmodelled::mentions;
-use crate::request::limits::{LimitArgs, Watchdog, threads};
+use crate::request::limits::{LimitArgs, threads};
 use crate::route::bugs_named;
 use crate::terminal::{print, warn};
 use fencepost_bugs::Bug;
@@ -75,7 +75,6 @@ impl Arguments {
             threads: threads(self.threads),
             limits: self.limits.limits(),
         };
-        let _watchdog = Watchdog::start(&options.limits, |_| {});
         let has_goals = named.is_empty() || !options.globs.is_empty();
         let mut report = export::Report::default();
         if has_goals {

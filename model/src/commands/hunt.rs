@@ -3,7 +3,6 @@
 use std::io::{IsTerminal, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::PathBuf;
-use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
@@ -11,27 +10,27 @@ use fencepost_engine::OTHER_PROGRAM;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
 use fencepost_registry::baseline::{Program, SERVING_FLAG, serve};
-use fencepost_registry::config::key_and_value;
 use fencepost_run::ledger::Conclusion;
 use fencepost_run::{Outputs, TestFolder};
 
 use crate::error::CliError;
 use crate::hunt::json::HuntVerdict;
-use crate::hunt::{FailOn, Hunt, HuntResult, Label, Options, conclusion, report};
+use crate::hunt::{Hunt, HuntResult, Label, Options, conclusion, report};
 use crate::output::exporting;
 use crate::output::reports::{Rendered, Reports};
 use crate::output::saving::{Checker, save};
+use crate::question::{FailOn, Request};
 use crate::render::scenario::quoted;
 use crate::report::{Found, Report};
-use crate::request::hunted::Hunted;
-use crate::request::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
-use crate::request::overrides::warn_of_conflicts;
+use crate::request::hunts::{AskedHunts, with_more_events};
+use crate::request::limits::{LimitArgs, threads};
+use crate::request::overrides::{Overrides, warn_of_conflicts};
 use crate::request::question_files;
+use crate::request::watchdog::{self, Stage};
 use crate::route::with_meant_keys;
 use crate::terminal::{print, warn};
 
-/// The time after the limit in which the last violation may still be shrunk.
-const SHRINKING: Duration = Duration::from_secs(60);
+const LEAST_EFFORT: f64 = 0.01;
 /// The default time of one hunt without an effort.
 const HUNTING: Duration = Duration::from_secs(60);
 /// Without an effort, the searches leave half of the time limit for the checks of `--save`, and at most this per hunt.
@@ -49,31 +48,26 @@ Examples:
   fencepost-model hunt fencing/fixed --rule KIP-1251=undone --until new
   fencepost-model hunt replication/fixed --effort 60 --fail-on new --junit hunt.xml
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
+#[command(
+    mut_arg("files", |arg| arg.help("Read a design from this question file, or from each one in this folder")),
+    mut_arg("set", |arg| arg.help("Pin a bound; the hunt chooses all others")),
+    mut_arg("unconditional", |arg| arg.help("Fail for a loss that your settings permit, such as one after an unclean election"))
+)]
 pub(super) struct Arguments {
     /// PROTOCOL/VARIANT[+MUTANT], or question files or folders; a file gives its variant, its rules and its keys with Kafka's names
-    #[arg(value_name = "DESIGN|FILE", required_unless_present_any = ["files", "as_baseline"])]
+    #[arg(value_name = "DESIGN|FILE", required_unless_present_any = ["files", "as_baseline"], help_heading = None)]
     designs: Vec<String>,
-    /// Read a design from this question file, or from each one in this folder
-    #[arg(long = "config", value_name = "FILE", help_heading = "Question")]
-    files: Vec<PathBuf>,
+    #[command(flatten, next_help_heading = "Question")]
+    overrides: Overrides,
     /// Hunt each design again with the events that are otherwise off, such as unclean elections, and half the effort
     #[arg(long, help_heading = "Question")]
     more_events: bool,
-    /// Pin a bound; the hunt chooses all others
-    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Question")]
-    set: Vec<(String, String)>,
-    /// Change one of the variant's rules, or a fix, as in KIP-279=undone
-    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Question")]
-    rule: Vec<(String, String)>,
     /// Review this program as a patch to another fencepost-model, which is then the baseline
     #[arg(long, value_name = "PROGRAM", help_heading = "Question")]
     against: Option<PathBuf>,
     /// Serve as the PROGRAM of --against
     #[arg(long = SERVING_FLAG, hide = true, exclusive = true)]
     as_baseline: bool,
-    /// Check every property in every state, even after an event that it excludes, such as an unclean election
-    #[arg(long, help_heading = "Question")]
-    unconditional: bool,
     /// The seed of the random bounds and walks
     #[arg(long, value_name = "S", default_value_t = 0, help_heading = "Question")]
     seed: u64,
@@ -104,10 +98,10 @@ pub(super) struct Arguments {
     /// Write a Markdown summary to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     markdown: Option<PathBuf>,
-    /// Stop after about N CPU-seconds of counted work; one seed then gives the same report on any machine
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Limits")]
-    effort: Option<u32>,
-    /// Stop the whole run after this many seconds, including --save; with --effort, that exits with 4 [default: for every design 60, 120 with --save, or 600 plus 20 times the effort]
+    /// Search the design for N seconds of counted work, such as 0.2 or 10; with a change, the whole hunt counts 4 to 9 times N. The stored counterexamples and the naming of causes add a few CPU-seconds. One seed gives the same report on any machine
+    #[arg(long, value_name = "N", value_parser = effort, help_heading = "Limits")]
+    effort: Option<Duration>,
+    /// Stop the whole run after this many seconds, including --save; with --effort, that exits with 4 [default: for every design 60, 120 with --save, or 600 plus 40 times the effort]
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..), help_heading = "Limits")]
     time_limit: Option<u64>,
     /// Stop as soon as this cause is found: `new` for any new one, or the name of a bug, a mutant or a property
@@ -121,11 +115,11 @@ pub(super) struct Arguments {
     memory_limit: u64,
 }
 
-/// A design, and the effort that its hunt gets.
+/// A request, and the effort that its hunt gets.
 struct Task {
-    hunted: Hunted,
-    effort: Option<u64>,
-    is_second: bool,
+    request: Request,
+    label: Label,
+    effort: Option<Duration>,
 }
 
 /// The ends of the process's one time limit. `None` is too far away to reach.
@@ -138,7 +132,6 @@ struct Deadlines {
 /// What the searches leave to the rest of the command.
 struct Finished<'a> {
     outcomes: Vec<HuntResult>,
-    deadline: Option<Instant>,
     /// The folder of `--save`.
     folder: Option<TestFolder<'a>>,
     /// That of `--export`.
@@ -151,22 +144,25 @@ impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
         let start = Instant::now();
         let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one)).collect();
-        self.files.extend(files.into_iter().map(PathBuf::from));
+        self.overrides.files.extend(files.into_iter().map(PathBuf::from));
         let paths = [&self.json, &self.junit, &self.markdown].map(Option::as_deref);
-        let files = self.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
+        let files = self.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let reports = Reports::claim(paths, &mut Outputs::reading(files))?;
-        let Some(path) = &self.against else { return self.report(start, registry, &reports) };
-        let fail = |message: String| {
-            let error = CliError::Invalid(message);
+        let fail = |error: CliError| {
             reports.fail(&error.to_string(), error.exit_code());
             error
         };
-        let registry = registry.against(Program::start(path).map_err(fail)?);
+        let tasks = self.tasks(registry).map_err(fail)?;
+        let deadlines = self.deadlines(start, &tasks);
+        watchdog::set_deadline(deadlines.run);
+        let Some(path) = &self.against else { return self.report(&tasks, &deadlines, registry, &reports) };
+        let program = Program::start(path, self.limits(None).memory_bytes);
+        let registry = registry.against(program.map_err(|why| fail(CliError::Invalid(why)))?);
         // The printed commands need this very program, which is seldom the installed one.
         OTHER_PROGRAM.get_or_init(|| quoted(&std::env::args_os().next().unwrap_or_default().to_string_lossy()));
-        let result = catch_unwind(AssertUnwindSafe(|| self.report(start, &registry, &reports)));
+        let result = catch_unwind(AssertUnwindSafe(|| self.report(&tasks, &deadlines, &registry, &reports)));
         if let Some(failure) = registry.baseline().and_then(Program::failure) {
-            return Err(fail(failure.to_owned()));
+            return Err(fail(CliError::Invalid(failure.to_owned())));
         }
         result.unwrap_or_else(|panic| resume_unwind(panic))
     }
@@ -177,15 +173,23 @@ impl Arguments {
     }
 
     pub(super) fn serve(registry: &Registry) -> Result<(), CliError> {
+        // The patched program has the user's limits, and watches this one.
+        watchdog::enter(Stage::Waiting);
         serve(registry, &exporting::yaml)
             .map_err(|error| CliError::Invalid(format!("the patched program has gone: {error}")))
     }
 
-    fn report(&self, start: Instant, registry: &Registry, reports: &Reports) -> Result<Conclusion, CliError> {
-        let finished = self.hunt_all(start, registry, reports);
-        let Finished { mut outcomes, deadline, folder, traces, print_error } =
+    fn report(
+        &self,
+        tasks: &[Task],
+        deadlines: &Deadlines,
+        registry: &Registry,
+        reports: &Reports,
+    ) -> Result<Conclusion, CliError> {
+        let finished = self.hunt_all(tasks, deadlines, registry, reports);
+        let Finished { mut outcomes, folder, traces, print_error } =
             finished.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
-        let mut saved = folder.map_or(Ok(()), |folder| self.save_files(&mut outcomes, folder, deadline, registry));
+        let mut saved = folder.map_or(Ok(()), |folder| self.save_files(&mut outcomes, folder, deadlines.run, registry));
         if let Some(folder) = traces {
             saved = saved.and(exporting::export(&outcomes, folder));
         }
@@ -198,46 +202,57 @@ impl Arguments {
     }
 
     fn tasks(&self, registry: &Registry) -> Result<Vec<Task>, CliError> {
-        let effort = self.effort.map(u64::from);
+        let asked = AskedHunts {
+            names: &self.designs,
+            overrides: &self.overrides,
+            // Every patch is a change.
+            fail_on: self.fail_on.or(self.against.as_ref().map(|_| FailOn::New)),
+            limits: &self.limits(watchdog::deadline()),
+            registry,
+        };
         let mut tasks = Vec::new();
-        for mut hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
+        for (request, label) in asked.requests()? {
+            let mut first = Task { request, label, effort: self.effort };
             if !self.more_events {
-                tasks.push(Task { hunted, effort, is_second: false });
+                tasks.push(first);
                 continue;
             }
-            let half = effort.map(|effort| effort.div_ceil(2));
-            if let Some(more) = hunted.with_more_events(registry)? {
-                tasks.extend([
-                    Task { hunted, effort, is_second: false },
-                    Task { hunted: more, effort: half, is_second: true },
-                ]);
-            } else {
-                // A model without such events gets the second hunt's effort in its only one.
-                let effort = effort.zip(half).map(|(effort, half)| effort + half);
-                tasks.push(Task { hunted, effort, is_second: false });
+            let half =
+                self.effort.map(|effort| Duration::from_secs_f64((effort.as_secs_f64() / 2.0).ceil()).min(effort));
+            let second = with_more_events(&first.request, &first.label, registry)?;
+            // A model without such events gets the second hunt's effort in its only one.
+            if second.is_none() {
+                first.effort = self.effort.zip(half).map(|(effort, half)| effort + half);
             }
+            tasks.push(first);
+            tasks.extend(second.map(|(request, label)| Task { request, label, effort: half }));
         }
         Ok(tasks)
     }
 
     /// Prints each hunt's result as soon as it ends.
-    fn hunt_all(&self, start: Instant, registry: &Registry, reports: &Reports) -> Result<Finished<'_>, CliError> {
-        let tasks = self.tasks(registry)?;
+    fn hunt_all(
+        &self,
+        tasks: &[Task],
+        deadlines: &Deadlines,
+        registry: &Registry,
+        reports: &Reports,
+    ) -> Result<Finished<'_>, CliError> {
         // A wrong key must not cost the hunts before it.
-        for task in &tasks {
+        for task in tasks {
             self.prepare(task, None, registry)?;
         }
         let folder = self.save.as_deref().map(TestFolder::open).transpose()?;
         let traces = self.export.as_deref().map(TestFolder::open).transpose()?;
-        let deadlines = self.deadlines(start, &tasks);
-        let mut finished =
-            Finished { outcomes: Vec::new(), deadline: deadlines.run, folder, traces, print_error: None };
+        let mut finished = Finished { outcomes: Vec::new(), folder, traces, print_error: None };
+        // A hunt shrinks and compares its last violation even after a limit.
+        watchdog::enter(Stage::Finishing);
         for (index, task) in tasks.iter().enumerate() {
             // A hunt with an effort ends by itself. Any other takes its share of the time that is left.
             let sharing = if task.effort.is_some() { 1 } else { tasks.len() - index };
-            let (hunt, limits) = self.prepare(task, deadlines.searches.map(|end| share(end, sharing)), registry)?;
-            warn_of_conflicts(&self.set, &hunt.design);
-            let outcome = watch(hunt, task.hunted.label.clone(), limits.clone(), reports);
+            let hunt = self.prepare(task, deadlines.searches.map(|end| share(end, sharing)), registry)?;
+            warn_of_conflicts(&self.overrides.set, hunt.config());
+            let outcome = watch(&hunt, task.label.clone(), reports);
             if let Some(failure) = registry.baseline().and_then(Program::failure) {
                 return Err(CliError::Invalid(failure.to_owned()));
             }
@@ -247,7 +262,7 @@ impl Arguments {
             }
             // A pass needs every hunt, even after the cause of --until.
             let has_failed = outcome.conclusion().exit_code() != 0;
-            let is_over = has_failed && (outcome.has_found_wanted || limits.interrupted.load(Ordering::Relaxed));
+            let is_over = has_failed && (outcome.has_found_wanted || self.limits(None).stopped().is_some());
             finished.outcomes.push(outcome);
             if is_over {
                 break;
@@ -259,7 +274,7 @@ impl Arguments {
     fn deadlines(&self, start: Instant, tasks: &[Task]) -> Deadlines {
         let saving = if self.save.is_some() && self.effort.is_none() { SAVING } else { Duration::ZERO };
         let default = |task: &Task| match task.effort {
-            Some(effort) => Duration::from_secs(600 + 20 * effort),
+            Some(effort) => Duration::from_secs(600) + 40 * effort,
             None => HUNTING + saving,
         };
         let time = self.time_limit.map_or_else(|| tasks.iter().map(default).sum(), Duration::from_secs);
@@ -294,30 +309,29 @@ impl Arguments {
 
     fn prepare<'a>(
         &self,
-        Task { hunted, effort, is_second }: &Task,
+        task: &Task,
         deadline: Option<Instant>,
         registry: &'a Registry,
-    ) -> Result<(Hunt<'a>, Limits), CliError> {
-        let mut question = hunted.question.clone();
-        question.unconditional |= self.unconditional;
-        let limits = self.limits(deadline);
+    ) -> Result<Hunt<'a>, CliError> {
         let options = Options {
             seed: self.seed,
             threads: threads(self.threads),
-            limits: limits.clone(),
-            effort: effort.map(Duration::from_secs),
+            limits: self.limits(deadline),
+            effort: task.effort,
             replays_stored: !self.no_stored_paths,
             until: self.until.clone(),
-            fail_on: self.fail_on,
-            accepted: hunted.accepted.clone(),
-            refuses_losses: hunted.refuses_losses,
-            untested: hunted.untested.clone(),
-            further_events: hunted.further_events.clone(),
-            is_second: *is_second,
+            more_events: self.more_events,
         };
-        let hunt = Hunt::new(registry, question, options)
-            .map_err(|error| with_meant_keys(error, &hunted.question, registry))?;
-        Ok((hunt, limits))
+        Ok(Hunt::new(registry, &task.request, options)
+            .map_err(|error| with_meant_keys(error, &task.request.given, registry))?)
+    }
+}
+
+/// Reads the value of `--effort`.
+fn effort(text: &str) -> Result<Duration, String> {
+    match text.parse::<f64>() {
+        Ok(seconds) if (LEAST_EFFORT..=f64::from(u32::MAX)).contains(&seconds) => Ok(Duration::from_secs_f64(seconds)),
+        _ => Err(format!("it must be a number from {LEAST_EFFORT} to {}", u32::MAX)),
     }
 }
 
@@ -328,11 +342,8 @@ fn share(end: Instant, parts: usize) -> Instant {
 }
 
 /// Runs a hunt, and shows its progress.
-fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> HuntResult {
-    hunt.design.warnings.iter().for_each(|warning| warn(warning));
-    let (on_exit, deadline) = (reports.clone(), limits.deadline.and_then(|end| end.checked_add(SHRINKING)));
-    let limits = Limits { deadline, memory_bytes: None, ..limits };
-    let _watchdog = Watchdog::start(&limits, move |message| on_exit.fail(message, CUT_SHORT));
+fn watch(hunt: &Hunt<'_>, label: Label, reports: &Reports) -> HuntResult {
+    hunt.warnings().iter().for_each(|warning| warn(warning));
     let (terminal, mut last) = (std::io::stderr().is_terminal(), Instant::now());
     let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
     let outcome = hunt.run(label, &mut |line, news| {

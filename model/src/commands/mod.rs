@@ -24,7 +24,8 @@ use fencepost_registry::shipped::Shipped;
 use crate::embedded::MODELS;
 use crate::error::CliError;
 use crate::output::reports::Reports;
-use crate::request::{advice, deadline};
+use crate::request::limits::LimitArgs;
+use crate::request::{advice, watchdog};
 use crate::terminal::{print, warn};
 
 const PROGRAM: &str = "fencepost-model";
@@ -63,7 +64,7 @@ enum Command {
     /// With --rule, its table gains a column for your change, and any other question one for its baseline.
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated, or if it has
-    /// neither a fault nor client activity, such as a write.
+    /// neither a fault nor client activity, such as a write. With a rule, a known bug passes if the baseline has it too.
     Check(Box<check::Arguments>),
     /// Print a counterexample or a stored trace as steps, a diagram or YAML
     Show(show::Arguments),
@@ -90,7 +91,7 @@ enum Command {
     /// Searches small clusters exhaustively, with more and more faults, and samples larger ones with random walks. Reports
     /// one shrunk counterexample per cause, and what was not covered. Without a violation, it exits with 0 only if it
     /// completed a search in which the model's work occurred, such as a write.
-    Hunt(hunt::Arguments),
+    Hunt(Box<hunt::Arguments>),
     /// Write the counterexamples as web pages that work offline
     Gallery(gallery::Arguments),
     /// List the properties
@@ -163,10 +164,8 @@ fn command_for(registry: &Registry) -> clap::Command {
 /// Runs the process's command line on these protocols, and prints any error.
 pub fn main(registry: &Registry) -> ExitCode {
     let parsed = command_for(registry).try_get_matches().and_then(|matches| {
-        if let Some((_, flags)) = matches.subcommand()
-            && let Ok(Some(seconds)) = flags.try_get_one("time_limit")
-        {
-            deadline::start(*seconds);
+        if let Some(limits) = matches.subcommand().and_then(|(_, flags)| LimitArgs::of_process(flags)) {
+            watchdog::start(limits);
         }
         Program::from_arg_matches(&matches)
     });

@@ -17,7 +17,7 @@ use crate::explorer::report::Reader;
 use crate::matrix::Matrix;
 use crate::request::limits::threads;
 use crate::request::overrides::Overrides;
-use crate::request::plan::Request;
+use crate::request::plan::Asked;
 use crate::request::selection::{Search, without_stored_results};
 use crate::search_choice::Engine;
 
@@ -38,7 +38,7 @@ impl<'a> Questions<'a> {
         if names.is_empty() && overrides.files.is_empty() {
             return Ok(());
         }
-        let request = Request {
+        let request = Asked {
             arguments: names,
             overrides,
             walks: None,
@@ -59,7 +59,7 @@ impl<'a> Questions<'a> {
         }
         let mut plan = Plan::default();
         for question in Overrides::default().checks(&names, None, self.registry)? {
-            plan.add_question(question, None);
+            plan.add_question(question, self.registry);
         }
         let outcome = self.run(plan)?;
         self.pages.is_cut |= outcome.report.cut;

@@ -13,7 +13,7 @@ const STEPS: usize = 600;
 const FURTHER_STEPS: usize = 30;
 
 /// True if the designs differ in the steps of `start`, which is a path of `one`, or on some random walks from those steps.
-pub(super) fn differs_near(one: &ResolvedConfig, other: &ResolvedConfig, start: &Indices, limits: &Limits) -> bool {
+pub(crate) fn differs_near(one: &ResolvedConfig, other: &ResolvedConfig, start: &Indices, limits: &Limits) -> bool {
     let repetition = other.instance.replayed(&one.instance.script(start));
     differs_on(one, other, start)
         || differs_on_walks(one, other, start, limits)

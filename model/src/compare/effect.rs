@@ -79,6 +79,14 @@ impl Compared {
         Self::new(witness, presence, Effect::Added, Some(sides.baseline.clone()))
     }
 
+    /// True if the other side was not tried within the very bounds of `case`, because it lacks the user's settings.
+    pub(crate) fn has_other_bounds(&self, case: &Case) -> bool {
+        let differs = |other: &ResolvedConfig| {
+            case.config.bounds.iter().any(|key| other.bound(&key.name).as_ref() != Some(&key.value))
+        };
+        self.other.as_ref().is_none_or(differs)
+    }
+
     pub(crate) fn needs_effort(&self) -> bool {
         matches!(&self.presence, Presence::NotFound(doubt) | Presence::Undecided(doubt) if doubt.needs_effort())
     }

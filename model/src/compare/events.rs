@@ -1,17 +1,16 @@
 //! One comparison of equal events: the design and its baseline within one set of bounds.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use fencepost_engine::comparison::{Comparison, Graph, Scope, Timing, compare};
 use fencepost_engine::effort;
 use fencepost_engine::limits::{Limits, StopReason};
-use fencepost_engine::path::Indices;
-use fencepost_engine::protocol::Walks;
 use fencepost_engine::script::Script;
+use fencepost_registry::baseline::Unpatched;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::Side;
-use super::behaviour::differs_near;
 
 /// The changed design may have this many times as many states as its baseline may.
 const MORE_STATES: u64 = 4;
@@ -19,7 +18,6 @@ const MORE_STATES: u64 = 4;
 /// them, and [`LEAST_TIME`].
 const MORE_TIME: u32 = 4;
 const LEAST_TIME: Duration = Duration::from_millis(30);
-const WALKS: Walks = Walks { seed: 0, number: 40, steps: 40 };
 
 /// Both designs in the same bounds. Both have the user's settings, because only equal bounds have the same events.
 #[derive(Clone)]
@@ -31,8 +29,8 @@ pub(crate) struct Sides {
 }
 
 pub(crate) struct Outcome {
-    pub(crate) baseline: Graph,
-    pub(crate) changed: Graph,
+    pub(crate) baseline: Arc<Graph>,
+    pub(crate) changed: Arc<Graph>,
     /// The states of the larger graph.
     pub(crate) states: u64,
     /// False if both designs have the same graph.
@@ -50,15 +48,6 @@ impl Sides {
         (changed.instance.name() != baseline.instance.name()).then_some(Self { question, changed, baseline })
     }
 
-    /// True if a few random walks meet a step in which the designs differ.
-    pub(crate) fn differ_on_walks(&self, limits: &Limits) -> bool {
-        if self.changed.is_patched {
-            return differs_near(&self.changed, &self.baseline, &Indices(vec![0]), limits);
-        }
-        let walking = self.changed.instance.with_walks(WALKS);
-        walking.differs_from(self.baseline.instance.as_ref(), limits) == Ok(true)
-    }
-
     /// Compares the designs on every sequence of events, or only on that of the path `along`.
     pub(crate) fn compared(
         &self,
@@ -66,13 +55,8 @@ impl Sides {
         along: Option<&Script>,
         limits: &Limits,
     ) -> Result<Outcome, StopReason> {
-        let larger = Limits { states: limits.states.map(|states| MORE_STATES * states), ..limits.clone() };
-        let (graphs, building) = effort::measured(|| {
-            let baseline = self.baseline.instance.graph(&Scope { timing, along, limits })?;
-            Ok((baseline, self.changed.instance.graph(&Scope { timing, along, limits: &larger })?))
-        });
-        let (baseline, mut changed) = graphs?;
-        changed.keep_properties_of(&baseline);
+        let (graphs, building) = effort::measured(|| self.graphs(&Scope { timing, along, limits }));
+        let (baseline, changed) = graphs?;
         let instance = &self.changed.instance;
         let names: Vec<_> = instance.properties().iter().map(|one| instance.property_name(one.id)).collect();
         let acts = baseline != changed;
@@ -82,5 +66,25 @@ impl Sides {
             Comparison::default()
         };
         Ok(Outcome { states: baseline.states().max(changed.states()) as u64, baseline, changed, acts, comparison })
+    }
+
+    /// The graphs of the baseline and of the changed design. Another program sends its graph only if the two differ.
+    fn graphs(&self, scope: &Scope<'_>) -> Result<(Arc<Graph>, Arc<Graph>), StopReason> {
+        let larger = Limits { states: scope.limits.states.map(|states| MORE_STATES * states), ..scope.limits.clone() };
+        let changed = || self.changed.instance.graph(&Scope { limits: &larger, ..*scope });
+        let unpatched = Unpatched::of(self.baseline.instance.as_ref());
+        let (baseline, mut changed) = match unpatched.and_then(|unpatched| unpatched.digested(scope)).transpose()? {
+            None => (self.baseline.instance.graph(scope)?, changed()?),
+            Some(digested) => {
+                let changed = changed()?;
+                if digested.is_equal_to(&changed) {
+                    let both = Arc::new(changed);
+                    return Ok((Arc::clone(&both), both));
+                }
+                (digested.fetch()?, changed)
+            }
+        };
+        changed.keep_properties_of(&baseline);
+        Ok((Arc::new(baseline), Arc::new(changed)))
     }
 }

@@ -23,6 +23,7 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::baseline::Unpatched;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
+pub(crate) use self::behaviour::differs_near;
 pub(crate) use self::effect::{Compared, Effect, Presence};
 pub(crate) use self::events::{Outcome, Sides};
 pub(crate) use self::presence::{Causes, Doubt, Wanted};
@@ -176,7 +177,7 @@ impl<S: Side> Comparison<'_, S> {
                 }
             }
             (.., Some((_, config)))
-                if config.is_patched && !behaviour::differs_near(&case.config, config, &case.path, self.limits) =>
+                if config.is_patched && !differs_near(&case.config, config, &case.path, self.limits) =>
             {
                 Presence::Undecided(if self.limits.stopped().is_some() { Doubt::TooLarge } else { Doubt::OnlyJudged })
             }

@@ -104,7 +104,7 @@ pub(crate) struct Causes {
     /// The limit that ended the search for a further cause.
     pub(crate) cut: Option<StopReason>,
     /// True if the last search has found no violation, so that there is no other cause.
-    is_whole: bool,
+    pub(crate) is_whole: bool,
 }
 
 impl Causes {

@@ -14,8 +14,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::Hunt;
 use super::equal_events::Covered;
+use super::find::Finder;
 use super::ladder::Ladder;
 use super::plan::Change;
 use super::searches::Searched;
@@ -207,8 +207,11 @@ impl Coverage {
         self.equal_events = Some(covered);
     }
 
-    pub(super) fn new(hunt: &Hunt<'_>, ladder: &Ladder, tally: &Tally) -> Self {
-        let (plan, instance, seen) = (&hunt.plan, hunt.design.instance.as_ref(), &tally.observed);
+    pub(super) fn new(finder: &Finder<'_>, ladder: &Ladder, tally: &Tally) -> Self {
+        let design = finder.design;
+        let plan = &design.plan;
+        let instance = design.config.instance.as_ref();
+        let seen = &tally.observed;
         let mut rest = Unviolated::new(instance, tally.flags, true).with(instance, Some(seen.clone()));
         rest.skip(instance, tally.skipped);
         let occurred = seen.words(&|fault| seen.has(fault));
@@ -233,7 +236,7 @@ impl Coverage {
         };
         // The bounds of a stored path can also have a fault's keys.
         let is_raised = |(key, _): &(String, String)| {
-            tally.constant.as_ref().is_some_and(|all| all.get(key) != hunt.general.bound(key).as_ref())
+            tally.constant.as_ref().is_some_and(|all| all.get(key) != design.general.bound(key).as_ref())
         };
         let is_in_stored = |fault: usize| tally.stored.replayed > 0 && plan.faults[fault][0].0.iter().all(is_raised);
         let mut never = faults(&|fault| !tally.enabled.contains(&fault) && !is_in_stored(fault));
@@ -250,20 +253,20 @@ impl Coverage {
         // A size that the pinned keys make invalid has neither exhausted nor open combinations.
         let sizes =
             plan.sizes.iter().enumerate().map(size).filter(|size| !size.combinations.is_empty() || !size.complete);
-        let constant = hunt.design.bounds.iter().filter_map(|key| {
+        let constant = design.config.bounds.iter().filter_map(|key| {
             let value = tally.constant.as_ref().map_or(Some(&key.value), |constant| constant.get(&key.name))?;
             Some(format!("{}={}", key.name, text(value)))
         });
         // Only some configurations have an optional property.
-        let of_model = hunt.diagnoser.registry.protocols.iter().filter(|entry| entry.name == hunt.design.protocol);
+        let of_model = design.diagnoser.registry.protocols.iter().filter(|entry| entry.name == design.config.protocol);
         let all = of_model.flat_map(|entry| &entry.instances).map(|one| &**one).chain([instance]);
         let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(instance);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
-        let goals = (hunt.design.instance.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
-        let is_pinned = |key: &str| hunt.diagnoser.pinned.iter().any(|pinned| pinned == key);
+        let goals = (design.config.instance.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
+        let is_pinned = |key: &str| design.diagnoser.pinned.iter().any(|pinned| pinned == key);
         let is_accepted = |key: &str| {
-            let mut keys = hunt.design.bounds.iter().filter(|own| own.name == key);
-            keys.any(|key| hunt.options.untested.iter().any(|name| key.is_named(name)))
+            let mut keys = design.config.bounds.iter().filter(|own| own.name == key);
+            keys.any(|key| finder.policy.untested.iter().any(|name| key.is_named(name)))
         };
         Self {
             never_varied: constant.collect(),
@@ -288,11 +291,7 @@ impl Coverage {
             occurred: occurred.into_iter().map(str::to_owned).collect(),
             not_checked: rest.unchecked.iter().map(|left| left.when.to_owned()).collect(),
             // A hunt that has ended at its cause was not meant to cover more.
-            warnings: [
-                hunt.design.warnings.clone(),
-                if hunt.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
-            ]
-            .concat(),
+            warnings: if finder.has_found_wanted() { Vec::new() } else { rest.warnings(&is_pinned) },
             absent_pins: rest.absent_faults(&|key| is_pinned(key) && !is_accepted(key)),
             gaps: scope::gaps(instance, &rest),
             not_exercised: rest.not_exercised.into_iter().map(str::to_owned).collect(),

@@ -4,19 +4,21 @@ use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::fair::Stall;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use serde_json::Number;
 
 use super::coverage::Coverage;
 use super::equal_events::Cost;
 use super::equal_events::FoundDifference;
 use super::patch::{Runs, Unshared};
 use super::report::{
-    command, comparison, cost_command, cost_description, cost_title, description, headline, raised_budgets, stall,
-    title, totals,
+    command, comparison, cost_command, cost_description, cost_title, description, headline, loss_description,
+    loss_title, raised_budgets, stall, title, totals,
 };
-use super::{Entry, HuntResult, differences};
+use super::{HuntResult, Judged, differences};
 use crate::cause::CauseKeys;
 use crate::check::verdict::Answer;
 use crate::compare::Effect;
+use crate::question::UnsafeRule;
 
 /// The result of one hunt.
 #[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
@@ -31,6 +33,8 @@ pub(crate) struct HuntReport {
     pub(crate) design: String,
     /// What the hunt did not take from the question file.
     pub(crate) ignored: Vec<String>,
+    /// What a question file expects of its own bounds in vain. It fails the hunt.
+    pub(crate) unmet: Vec<String>,
     /// If the design is a Kafka release, what its model assumes.
     pub(crate) assumptions: Vec<String>,
     /// The conclusion in a sentence.
@@ -45,7 +49,7 @@ pub(crate) struct HuntReport {
     pub(crate) fixed: Vec<HuntVerdict>,
     /// The worst of the `costs` that the change adds.
     pub(crate) cost: Option<ReportedCost>,
-    /// The harms that only the change has after the same events.
+    /// The harms that only the change has after the same events, in the model or on a cluster.
     pub(crate) costs: Vec<ReportedCost>,
     /// What clients see differently. It never fails the hunt.
     pub(crate) differences: Vec<ReportedDifference>,
@@ -66,14 +70,14 @@ pub(crate) struct HuntReport {
     /// The time that the hunt took. With an `effort`, it is the counted work.
     seconds: f64,
     /// The value of `--effort`.
-    effort: Option<u64>,
+    effort: Option<Number>,
     /// The value of `--seed`.
     seed: u64,
 }
 
 impl HuntReport {
     pub(crate) fn of(outcome: &HuntResult) -> Self {
-        let compared = |entry: &Entry, fails: bool| {
+        let compared = |entry: &Judged, fails: bool| {
             let mut verdict = HuntVerdict::of(entry, fails);
             let experiments = comparison(outcome, entry);
             if !experiments.is_empty() {
@@ -81,7 +85,10 @@ impl HuntReport {
             }
             verdict
         };
+        let mut costs: Vec<_> = outcome.costs.iter().map(|cost| ReportedCost::of(cost, outcome)).collect();
+        costs.extend(outcome.cluster_losses.iter().map(|loss| ReportedCost::of_loss(loss, outcome)));
         Self {
+            unmet: outcome.label.unmet.clone(),
             name: outcome.label.name.clone(),
             file: outcome.label.file.as_ref().map(|file| file.display().to_string()),
             totals: totals(outcome),
@@ -90,10 +97,10 @@ impl HuntReport {
             assumptions: outcome.assumptions.clone(),
             summary: headline(outcome),
             baseline: outcome.is_changed.then(|| outcome.variant.clone()),
-            verdicts: outcome.entries.iter().map(|entry| compared(entry, outcome.fails(entry))).collect(),
+            verdicts: outcome.entries.iter().map(|entry| compared(entry, entry.ruling.fails)).collect(),
             fixed: outcome.fixed.iter().map(|entry| compared(entry, false)).collect(),
-            cost: outcome.costs.first().map(|cost| ReportedCost::of(cost, outcome)),
-            costs: outcome.costs.iter().map(|cost| ReportedCost::of(cost, outcome)).collect(),
+            cost: costs.first().cloned(),
+            costs,
             differences: outcome.differences.iter().map(|one| ReportedDifference::of(one, &outcome.variant)).collect(),
             unshared: outcome.unshared.clone(),
             coverage: outcome.coverage.clone(),
@@ -104,7 +111,7 @@ impl HuntReport {
             failed_assertion: outcome.failed_assertion.clone(),
             untested: outcome.conclusion().untested(&outcome.label.name).map(str::to_owned),
             seconds: outcome.seconds,
-            effort: outcome.effort.map(|effort| effort.as_secs()),
+            effort: outcome.effort.map(|effort| effort.as_secs_f64().to_string().parse().expect("it is a number")),
             seed: outcome.seed,
         }
     }
@@ -179,7 +186,8 @@ pub struct HuntVerdict {
 }
 
 impl HuntVerdict {
-    pub fn of(entry: &Entry, fails: bool) -> Self {
+    pub fn of(judged: &Judged, fails: bool) -> Self {
+        let entry = &judged.entry;
         let case = &entry.case;
         let instance = &case.config.instance;
         let compared = entry.compared.as_ref();
@@ -189,9 +197,9 @@ impl HuntVerdict {
             property: case.property_id().to_owned(),
             name: case.property_name().to_owned(),
             statement: case.statement().to_owned(),
-            title: title(entry),
-            description: description(entry),
-            properties: entry.properties.iter().map(ToString::to_string).collect(),
+            title: title(judged),
+            description: description(judged),
+            properties: judged.properties.iter().map(ToString::to_string).collect(),
             expected: Answer::Holds,
             found: Answer::FailsIn(case.path.steps() as u64),
             as_expected: !fails,
@@ -202,12 +210,12 @@ impl HuntVerdict {
             command: command(case),
             change: entry.effect(),
             other_configuration: compared.and_then(|one| Some(one.other.as_ref()?.instance.name().to_owned())),
-            runs: entry.runs.clone(),
+            runs: judged.runs.clone(),
             parts_at: compared.and_then(|one| Some(one.parting.as_ref()?.0)),
             raised_budgets: raised_budgets(entry).to_vec(),
             reached_earlier: compared.is_some_and(|one| one.is_sooner),
-            new: entry.is_new() && entry.effect() != Some(Effect::Fixed),
-            expected_by_file: entry.is_expected,
+            new: judged.is_new() && entry.effect() != Some(Effect::Fixed),
+            expected_by_file: judged.is_expected(),
             regression: entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,
             stored: entry.is_stored,
             // It names the entry and its file, even where the release is not blamed.
@@ -239,7 +247,7 @@ pub(crate) struct ReportedCost {
     cause: String,
     /// The events that lead to it.
     pub(crate) events: Vec<String>,
-    /// The design's steps as action indices.
+    /// The design's steps as action indices. A loss that only a cluster has shown has none.
     pub(crate) path: String,
     /// For the review of a patch, the steps in both programs.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -264,6 +272,22 @@ impl ReportedCost {
             runs: cost.runs.clone(),
             command: cost_command(cost),
             as_expected: !cost.fails(),
+        }
+    }
+
+    fn of_loss(loss: &UnsafeRule, outcome: &HuntResult) -> Self {
+        Self {
+            configuration: outcome.configurations[0].clone(),
+            other_configuration: outcome.configurations[1].clone(),
+            harm: loss_title(loss),
+            description: loss_description(loss),
+            name: loss.pair.harm.clone(),
+            cause: loss.pair.cause.clone(),
+            events: vec![loss.evidence().trim_end_matches('.').to_owned()],
+            path: String::new(),
+            runs: None,
+            command: loss.command(),
+            as_expected: !loss.ruling.fails,
         }
     }
 }

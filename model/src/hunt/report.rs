@@ -14,9 +14,10 @@ use fencepost_run::junit::{self, Status, Suite};
 
 use super::equal_events::Cost;
 use super::patch::Unshared;
-use super::{Entry, HuntResult, Label, conclusion, differences};
-use crate::cause::{Case, Cause, Length, Repair, rejected_in};
+use super::{Entry, HuntResult, Judged, Label, conclusion, differences};
+use crate::cause::{Case, Cause, Length, rejected_in};
 use crate::compare::{Effect, Presence};
+use crate::question::{Accepted, UnsafeRule};
 use crate::render::check::markdown::{code_block, page, row};
 use crate::render::check::scope::{self, assumptions};
 use crate::render::scenario::quoted;
@@ -26,10 +27,11 @@ use crate::route::inflected;
 
 /// The row of a fixed violation continues with the larger bounds that lack it too.
 const BUDGETS_PER_ROW: usize = 2;
+const UNMET: &str = "An expectation is not met";
 
 pub fn text(outcome: &HuntResult, verbose: bool) -> String {
     let length = match outcome.effort {
-        Some(effort) => format!("with effort {} and", effort.as_secs()),
+        Some(effort) => format!("with effort {} and", effort.as_secs_f64()),
         None => format!("for {:.0} s, with", outcome.seconds),
     };
     let mut out =
@@ -59,8 +61,8 @@ pub fn result(outcomes: &[HuntResult]) -> String {
 
 /// The number of bugs on which the change has this effect.
 fn count(outcome: &HuntResult, effect: Effect) -> usize {
-    let all = outcome.entries.iter().chain(&outcome.fixed);
-    let costs = if effect == Effect::Added { outcome.costs.len() } else { 0 };
+    let all = outcome.entries.iter().chain(&outcome.fixed).map(|one| &one.entry);
+    let costs = if effect == Effect::Added { outcome.costs.len() + outcome.cluster_losses.len() } else { 0 };
     let all = all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none());
     // Several causes can belong to one finding, which the change then fixes once.
     let name =
@@ -70,8 +72,8 @@ fn count(outcome: &HuntResult, effect: Effect) -> usize {
 
 /// The numbers of known bugs, of causes that are not known, and of permitted losses in the design.
 fn kinds(HuntResult { entries, .. }: &HuntResult) -> [usize; 3] {
-    let permitted = entries.iter().filter(|entry| entry.cause().permitted().is_some()).count();
-    let unknown = entries.iter().filter(|entry| entry.cause().is_new() || entry.is_at_boundary).count();
+    let permitted = entries.iter().filter(|one| one.entry.cause().permitted().is_some()).count();
+    let unknown = entries.iter().filter(|one| one.entry.cause().is_new() || one.entry.is_at_boundary).count();
     [entries.len() - unknown - permitted, unknown, permitted]
 }
 
@@ -98,8 +100,9 @@ fn is_same_program(outcome: &HuntResult) -> bool {
         && outcome.coverage.equal_events.as_ref().is_some_and(|covered| !covered.is_empty() && covered.with_effect == 0)
         && outcome.fixed.is_empty()
         && outcome.costs.is_empty()
+        && outcome.cluster_losses.is_empty()
         && outcome.differences.is_empty()
-        && outcome.entries.iter().all(|entry| entry.effect() == Some(Effect::Unchanged))
+        && outcome.entries.iter().all(|one| one.entry.effect() == Some(Effect::Unchanged))
 }
 
 pub(super) fn headline(outcome: &HuntResult) -> String {
@@ -150,12 +153,13 @@ pub(super) fn totals(outcome: &HuntResult) -> String {
         parts = effects.map(part).collect();
     }
     parts.extend((permitted > 0).then(|| format!("{permitted} permitted")));
-    let failing = || outcome.entries.iter().filter(|entry| outcome.fails(entry));
+    let failing = || outcome.entries.iter().filter(|one| one.ruling.fails);
     let reason = match (&outcome.cut, conclusion.untested(&outcome.label.name)) {
         (Some(cut), _) => format!(". Cut short: {cut}."),
         (_, Some(advice)) => format!(". NOTHING TESTED: {advice}"),
-        _ if failing().any(|entry| outcome.refuses(entry)) => {
-            ". The file is unconditional, so it refuses a loss that its settings permit.".to_owned()
+        _ if !outcome.label.unmet.is_empty() => ". A file's own bounds do not give what it expects.".to_owned(),
+        _ if failing().any(Judged::is_refused) => {
+            ". The question is unconditional, so it refuses a loss that its settings permit.".to_owned()
         }
         _ if outcome.unshared.as_ref().is_some_and(Unshared::leaves_open) && !outcome.has_new_harm() => {
             ". Only one program has some of the bounds, events or properties.".to_owned()
@@ -169,10 +173,12 @@ pub(super) fn totals(outcome: &HuntResult) -> String {
             };
             format!(". {what}. Raise {limit}.")
         }
-        _ if outcome.costs.iter().any(Cost::fails) || failing().any(Entry::is_added) || failing().next().is_none() => {
-            String::new()
+        _ if outcome.has_other_harm() || failing().any(|one| one.entry.is_added()) => String::new(),
+        _ if failing().next().is_none() && count(outcome, Effect::Added) > 0 => {
+            ". The file accepts what is added.".to_owned()
         }
-        _ if !failing().any(Entry::is_new) => ". To accept known causes, add --fail-on new.".to_owned(),
+        _ if failing().next().is_none() => String::new(),
+        _ if !failing().any(Judged::is_new) => ". To accept known causes, add --fail-on new.".to_owned(),
         _ if outcome.is_changed => ". A violation has no known cause.".to_owned(),
         _ => String::new(),
     };
@@ -180,13 +186,13 @@ pub(super) fn totals(outcome: &HuntResult) -> String {
 }
 
 /// A new cause for the log of a hunt that goes on.
-pub(crate) fn news(entry: &Entry) -> String {
-    format!("{}\n  {}\n", title(entry), command(&entry.case))
+pub(crate) fn news(judged: &Judged) -> String {
+    format!("{}\n  {}\n", title(judged), command(&judged.entry.case))
 }
 
 /// An entry in one sentence, for the reports of a hunt that has not ended.
-pub(crate) fn found(entry: &Entry) -> String {
-    format!("found: {}, in {}", title(entry), entry.case.config.instance.name())
+pub(crate) fn found(judged: &Judged) -> String {
+    format!("found: {}, in {}", title(judged), judged.entry.case.config.instance.name())
 }
 
 fn heading(Label { name, design, .. }: &Label) -> String {
@@ -194,20 +200,21 @@ fn heading(Label { name, design, .. }: &Label) -> String {
 }
 
 /// False for a known cause that the change leaves as it is, unless the user has asked for it.
-fn is_notable(outcome: &HuntResult, entry: &Entry) -> bool {
-    let is_wanted = |name: &String| *name == entry.name() || entry.properties.contains(&name.as_str());
+fn is_notable(outcome: &HuntResult, judged: &Judged) -> bool {
+    let entry = &judged.entry;
+    let is_wanted = |name: &String| *name == entry.name() || judged.properties.contains(&name.as_str());
     entry.compared.as_ref().is_some_and(|one| !matches!(one.presence, Presence::Same(_)))
-        || entry.is_new()
-        || entry.is_expected
-        || outcome.refuses(entry)
+        || judged.is_new()
+        || judged.is_expected()
+        || judged.is_refused()
         || outcome.wanted.iter().any(is_wanted)
 }
 
 /// The rows of the comparison, and then each of the fixed entries and of the selected ones.
-fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
+fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Judged) -> bool) -> String {
     let (shown, hidden): (Vec<_>, Vec<_>) = outcome.entries.iter().partition(|entry| is_shown(entry));
     let mut rows = vec![["", "", &outcome.variant, "with the change"].map(str::to_owned).to_vec()];
-    for entry in &outcome.fixed {
+    for Judged { entry, .. } in &outcome.fixed {
         rows.extend(cells(entry, true));
         for (index, budgets) in raised_budgets(entry).chunks(BUDGETS_PER_ROW).enumerate() {
             let lead = if index == 0 { "also with" } else { "or" };
@@ -216,7 +223,9 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
     }
     let cost = |cost: &Cost| ["added", cost.name(), "PASS", "FAIL"].map(str::to_owned).to_vec();
     rows.extend(outcome.costs.iter().map(cost));
-    rows.extend(shown.iter().filter_map(|entry| cells(entry, false)));
+    let loss = |loss: &UnsafeRule| ["added", &loss.pair.harm, "PASS", "FAIL, on a cluster"].map(str::to_owned).to_vec();
+    rows.extend(outcome.cluster_losses.iter().map(loss));
+    rows.extend(shown.iter().filter_map(|one| cells(&one.entry, false)));
     let others = format!("{} (--verbose)", with_noun(hidden.len(), "known cause(s)"));
     rows.extend((!hidden.is_empty()).then(|| vec![Effect::Unchanged.to_string(), others]));
     let mut out = if outcome.is_changed && rows.len() > 1 { format!("\n{}", aligned(&rows)) } else { String::new() };
@@ -224,12 +233,19 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
         let word = if cost.fails() { "FAIL  " } else { "KNOWN " };
         let _ = write!(out, "\n{word}{}\n{}", cost_title(cost), cost_details(outcome, cost));
     }
+    for loss in &outcome.cluster_losses {
+        let word = if loss.ruling.fails { "FAIL  " } else { "KNOWN " };
+        let _ = write!(out, "\n{word}{}\n{}", loss_title(loss), loss_details(loss));
+    }
+    if !outcome.label.unmet.is_empty() {
+        let _ = write!(out, "\nFAIL  {UNMET}\n{}", unmet_details(outcome));
+    }
     for entry in shown {
-        let word = if outcome.fails(entry) {
+        let word = if entry.ruling.fails {
             "FAIL  "
-        } else if entry.is_expected {
+        } else if entry.is_expected() {
             "KNOWN "
-        } else if entry.is_undecided() {
+        } else if entry.entry.is_undecided() {
             "ERROR "
         } else {
             "NOTE  "
@@ -237,7 +253,7 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
     }
     for entry in &outcome.fixed {
-        let word = if entry.effect() == Some(Effect::Fixed) { "PASS  " } else { "SKIP  " };
+        let word = if entry.entry.effect() == Some(Effect::Fixed) { "PASS  " } else { "SKIP  " };
         let _ = write!(out, "\n{word}{}\n{}", title(entry), details(outcome, entry));
     }
     for difference in &outcome.differences {
@@ -253,7 +269,7 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Entry) -> bool) -> String {
 }
 
 pub(super) fn cost_title(cost: &Cost) -> String {
-    let lead = if cost.is_accepted { "Accepted by the file" } else { "Added" };
+    let lead = if cost.fails() { "Added" } else { "Accepted by the file" };
     format!("{lead}: the design {}, {}", cost.harmful.harm, cost.harmful.avoided)
 }
 
@@ -266,14 +282,35 @@ fn cost_details(outcome: &HuntResult, cost: &Cost) -> String {
 pub(super) fn cost_description(outcome: &HuntResult, cost: &Cost) -> String {
     let mut text = format!("That happens in no order of the steps of {} after the same events.", outcome.variant);
     if cost.fails() {
-        let _ =
-            write!(text, " A file accepts it with `expect: {{accepted: [{} because {}]}}`.", cost.name(), cost.cause);
+        let pair = Accepted { harm: cost.name().to_owned(), cause: cost.cause.clone() };
+        let _ = write!(text, " {}", Accepted::advice(&[pair]));
     }
     text
 }
 
 pub(super) fn cost_command(cost: &Cost) -> String {
     format!("{} --path {}", show(&cost.sides.changed), cost.harmful.path)
+}
+
+pub(super) fn loss_title(loss: &UnsafeRule) -> String {
+    let lead = if loss.ruling.fails { "Added" } else { "Accepted by the file" };
+    format!("{lead}: on a cluster, {} loses a record that the baseline keeps", loss.cost.rule)
+}
+
+pub(super) fn loss_description(loss: &UnsafeRule) -> String {
+    let mut text = format!("The rule {}. No model shows that loss.", loss.cost.it);
+    if loss.ruling.fails {
+        let _ = write!(text, " {}", Accepted::advice(std::slice::from_ref(&loss.pair)));
+    }
+    text
+}
+
+fn loss_details(loss: &UnsafeRule) -> String {
+    format!("{}{}  {}\n", paragraph(&loss_description(loss)), paragraph(loss.evidence()), loss.command())
+}
+
+fn unmet_details(outcome: &HuntResult) -> String {
+    outcome.label.unmet.iter().map(|sentence| paragraph(sentence)).collect()
 }
 
 /// The start of a command that shows a path. Only the program that has found it can do that.
@@ -314,22 +351,23 @@ fn cells(entry: &Entry, is_of_baseline: bool) -> Option<Vec<String>> {
     Some(vec![if is_permitted { "permitted".to_owned() } else { compared.effect.to_string() }, name, without, with])
 }
 
-pub fn title(entry: &Entry) -> String {
+pub fn title(judged: &Judged) -> String {
+    let entry = &judged.entry;
     let title =
         entry.diagnosis.words(Length::Long).unwrap_or_else(|| format!("{} is violated", entry.diagnosis.property));
     let lead = match entry.effect() {
         Some(Effect::Fixed) => "Fixed: ",
-        _ if entry.is_expected => "Expected by the file: ",
+        _ if judged.is_expected() => "Expected by the file: ",
         _ if entry.is_added() => "Added: ",
         Some(Effect::Undecided) => "Undecided: ",
-        _ if entry.is_new() => "NEW: ",
+        _ if judged.is_new() => "NEW: ",
         _ => "",
     };
     format!("{lead}{title}")
 }
 
-fn details(outcome: &HuntResult, entry: &Entry) -> String {
-    let case = &entry.case;
+fn details(outcome: &HuntResult, entry: &Judged) -> String {
+    let case = &entry.entry.case;
     let steps = match stall(case) {
         Some(stall) => {
             numbered(&case.config.instance.narrate(&case.path).expect("the hunt found this path"))
@@ -342,12 +380,13 @@ fn details(outcome: &HuntResult, entry: &Entry) -> String {
 }
 
 /// What the experiments on the other side have shown.
-pub(super) fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
+pub(super) fn comparison(outcome: &HuntResult, judged: &Judged) -> String {
+    let entry = &judged.entry;
     let Some(compared) = &entry.compared else { return String::new() };
-    let is_of_baseline = outcome.fixed.iter().any(|one| std::ptr::eq(one, entry));
+    let is_of_baseline = outcome.fixed.iter().any(|one| std::ptr::eq(one, judged));
     let there = if is_of_baseline { "With the change".to_owned() } else { format!("In {}", outcome.variant) };
     // The steps of a known bug already say where they differ from those with its fix.
-    let is_explained = entry.counterexample.is_some() && entry.diagnosis.known().is_some() && !compared.is_sooner;
+    let is_explained = judged.counterexample.is_some() && entry.diagnosis.known().is_some() && !compared.is_sooner;
     let parting = compared.parting.iter().filter(|_| !is_explained);
     let mut sentences: Vec<_> = parting.map(|(step, how)| format!("The change acts at step {step}. {how}")).collect();
     sentences.extend(match &compared.presence {
@@ -379,16 +418,23 @@ pub(super) fn comparison(outcome: &HuntResult, entry: &Entry) -> String {
         (left > 0)
             .then(|| format!("The design still violates {property} through {}.", with_noun(left, "other cause(s)"))),
     );
-    sentences.extend(acceptance(entry).filter(|_| !is_of_baseline && outcome.fails(entry)));
+    for (pin, words) in &judged.events_off {
+        sentences.push(format!(
+            "These steps need {words}, which a hunt otherwise leaves off. `--set {pin}` rules that out."
+        ));
+    }
+    if !is_of_baseline && judged.ruling.fails && entry.is_added() {
+        sentences.push(acceptance(judged));
+    }
     sentences.join(" ")
 }
 
-/// How a file accepts an added violation, if its cause has a name there.
-fn acceptance(entry: &Entry) -> Option<String> {
-    let is_patch = matches!(entry.cause(), Cause::Design(Repair::Patch));
-    let cause = if is_patch { entry.name() } else { entry.diagnosis.name_in_file()? };
-    let pairs: Vec<_> = entry.properties.iter().map(|property| format!("{property} because {cause}")).collect();
-    entry.is_added().then(|| format!("A file accepts it with `expect: {{accepted: [{}]}}`.", pairs.join(", ")))
+/// How a file accepts an added violation.
+fn acceptance(Judged { entry, properties, .. }: &Judged) -> String {
+    let cause = entry.diagnosis.name_in_file().unwrap_or_else(|| entry.name());
+    let pairs: Vec<_> =
+        properties.iter().map(|property| Accepted { harm: (*property).to_owned(), cause: cause.clone() }).collect();
+    Accepted::advice(&pairs)
 }
 
 /// The command that shows the case's own steps.
@@ -399,8 +445,9 @@ pub fn command(case: &Case) -> String {
     format!("{}{}{path}", show(&case.config), property.unwrap_or_default())
 }
 
-pub fn description(entry: &Entry) -> String {
-    let Entry { case, properties, counterexample, .. } = entry;
+pub fn description(judged: &Judged) -> String {
+    let Judged { entry, properties, counterexample, .. } = judged;
+    let case = &entry.case;
     let (cause, instance, id, steps) = (entry.cause(), &case.config.instance, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let mut sentences = vec![match stall(case) {
@@ -445,7 +492,7 @@ pub fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String
 }
 
 fn coverage(outcome: &HuntResult) -> String {
-    let fixes = outcome.entries.iter().any(|entry| entry.cause().repair().is_some());
+    let fixes = outcome.entries.iter().any(|one| one.entry.cause().repair().is_some());
     let assumed = assumptions(&outcome.assumptions);
     format!("{}{assumed}This says nothing about bounds that were not exhausted.\n", outcome.coverage.text(fixes))
 }
@@ -459,17 +506,24 @@ fn suite(outcome: &HuntResult) -> Suite {
     let mut cases = Vec::new();
     for entry in &outcome.entries {
         // A cause that does not fail the hunt is not a pass either.
-        let status = if outcome.fails(entry) { Status::Failed } else { Status::Skipped };
-        cases.push(junit::Case::new(entry.name(), status).because(title(entry), details(outcome, entry)));
+        let status = if entry.ruling.fails { Status::Failed } else { Status::Skipped };
+        cases.push(junit::Case::new(entry.entry.name(), status).because(title(entry), details(outcome, entry)));
     }
     for cost in &outcome.costs {
         let status = if cost.fails() { Status::Failed } else { Status::Skipped };
         cases.push(junit::Case::new(cost.name(), status).because(cost_title(cost), cost_details(outcome, cost)));
     }
+    for loss in &outcome.cluster_losses {
+        let status = if loss.ruling.fails { Status::Failed } else { Status::Skipped };
+        cases.push(junit::Case::new(loss.pair.to_string(), status).because(loss_title(loss), loss_details(loss)));
+    }
+    if !outcome.label.unmet.is_empty() {
+        cases.push(junit::Case::new("expect", Status::Failed).because(UNMET.to_owned(), unmet_details(outcome)));
+    }
     for entry in &outcome.fixed {
-        let status = if entry.effect() == Some(Effect::Fixed) { Status::Passed } else { Status::Skipped };
+        let status = if entry.entry.effect() == Some(Effect::Fixed) { Status::Passed } else { Status::Skipped };
         let output = format!("{}\n{}", title(entry), details(outcome, entry));
-        cases.push(junit::Case { output, ..junit::Case::new(entry.name(), status) });
+        cases.push(junit::Case { output, ..junit::Case::new(entry.entry.name(), status) });
     }
     for difference in &outcome.differences {
         let name = format!("Also differs: {}", differences::title(difference, &outcome.variant));
@@ -496,7 +550,7 @@ pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
     let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
     let result = match conclusion(outcomes).exit_code() {
         0 if entries().next().is_none() => "no violation found",
-        0 if entries().all(|entry| entry.cause().permitted().is_some()) => "only losses that the settings permit",
+        0 if entries().all(|one| one.entry.cause().permitted().is_some()) => "only losses that the settings permit",
         0 => "no new cause found",
         2 => "FAILED, nothing was tested",
         4 if outcomes.iter().all(|outcome| outcome.cut.is_none()) => "FAILED, undecided",
@@ -511,8 +565,7 @@ pub(crate) fn markdown(outcomes: &[HuntResult]) -> String {
         let absent = if absent.is_empty() { absent } else { format!(" Not covered: {absent}.") };
         rows += &row(&label.name, failure.as_deref(), &format!("{} Covered: {tried}.{absent}", headline(outcome)));
         sections.extend(outcome.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
-        let told =
-            findings(outcome, &|entry| is_notable(outcome, entry) || !outcome.is_changed && outcome.fails(entry));
+        let told = findings(outcome, &|entry| is_notable(outcome, entry) || !outcome.is_changed && entry.ruling.fails);
         let section = format!(
             "### {}\n\n{}\n{}\n",
             escape_markdown(&heading(label)),

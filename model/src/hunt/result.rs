@@ -1,4 +1,4 @@
-//! What a hunt has found, and the exit code that follows from it.
+//! The third phase of a hunt: the policy's ruling on each harm, and the exit code that follows.
 
 use std::time::Duration;
 
@@ -6,11 +6,18 @@ use fencepost_engine::assertion::FailedAssertion;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use super::coverage::Coverage;
-use super::equal_events::{self, Cost};
-use super::patch::Unshared;
-use super::triage::Entry;
+use super::equal_events::{self, Cost, EqualEvents};
+use super::find::Findings;
+use super::patch::{Runs, Unshared};
+use super::review::Review;
+use super::untested::idle_changes;
+use super::watch::Ending;
+use super::{Entry, Hunt};
+use crate::check::counterexample::Counterexample;
+use crate::question::{Harm, Policy, Ruling, Standing, UnsafeRule, Violation};
+use crate::route::design_in_words;
 
-/// What a report calls a hunt.
+/// What a report calls a hunt, and what it says about the design's files.
 #[derive(Clone)]
 pub struct Label {
     /// The question file, or else the same as `design`. It stays the same if the file is edited.
@@ -18,27 +25,84 @@ pub struct Label {
     pub(crate) file: Option<std::path::PathBuf>,
     /// The design, as the arguments of `hunt`.
     pub(crate) design: String,
-    /// What the hunt did not take from the design's files.
+    /// What the hunt did not take from the files.
     pub(crate) ignored: Vec<String>,
+    /// What they expect of their own bounds in vain. It fails the hunt.
+    pub(crate) unmet: Vec<String>,
 }
 
 impl Label {
     /// The label of a design that has no file.
     pub fn of(design: &str) -> Self {
-        Self { name: design.to_owned(), file: None, design: design.to_owned(), ignored: Vec::new() }
+        Self { name: design.to_owned(), file: None, design: design.to_owned(), ignored: Vec::new(), unmet: Vec::new() }
     }
 }
 
-/// The causes that fail a hunt.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
-pub enum FailOn {
-    /// Every violation, also of a known finding or limit
-    Any,
-    /// Only a harm that your change adds, or a violation that has no known cause
-    New,
+/// An entry as a report has it.
+#[derive(Clone)]
+pub struct Judged {
+    pub entry: Entry,
+    /// The names of all properties that the cause was seen to violate. That of the entry's case comes first.
+    pub(crate) properties: Vec<&'static str>,
+    /// The worst ruling on any of them.
+    pub ruling: Ruling,
+    /// The steps of a new violation. A known one has a page.
+    pub(super) counterexample: Option<Counterexample>,
+    /// For a patch, its steps on both sides.
+    pub(super) runs: Option<Runs>,
+    /// The events in its bounds that a hunt leaves off, each as the pin that rules it out and in words.
+    pub(super) events_off: Vec<(String, String)>,
 }
 
-#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
+impl Judged {
+    pub fn new(entry: Entry, properties: Vec<&'static str>, policy: &Policy) -> Self {
+        let mut violation = Violation::of(entry.cause(), &entry.case, entry.compared.as_ref());
+        violation.is_new |= entry.is_at_boundary;
+        let rulings =
+            properties.iter().map(|property| policy.judge(Harm::Violation(Violation { property, ..violation })));
+        let ruling = rulings.min_by_key(|ruling| (!ruling.fails, ruling.standing)).expect("an entry has a property");
+        Self { entry, properties, ruling, counterexample: None, runs: None, events_off: Vec::new() }
+    }
+
+    /// True if the change adds it or no known cause explains it, and the user does not accept that.
+    pub fn is_new(&self) -> bool {
+        matches!(self.ruling.standing, Standing::Added | Standing::Unexplained)
+    }
+
+    pub(super) fn is_expected(&self) -> bool {
+        self.ruling.standing == Standing::Expected
+    }
+
+    /// True for a loss that the settings permit, but the question does not.
+    pub(super) fn is_refused(&self) -> bool {
+        self.ruling.standing == Standing::Permitted && self.ruling.fails
+    }
+
+    /// The new causes come first, then the findings, and then the known limits and permitted losses.
+    fn order(&self) -> impl Ord + use<> {
+        let entry = &self.entry;
+        let place = entry.cause().finding().map(fencepost_bugs::Bug::rank);
+        let remoteness = self.is_new().then(|| (!entry.is_added(), !entry.cause().is_new()));
+        (!self.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
+    }
+
+    /// Adds the steps. `is_safe` is false after a failed assertion, which the experiments would meet again.
+    fn explained(mut self, hunt: &Hunt<'_>, is_safe: bool) -> Self {
+        let Entry { case, diagnosis, .. } = &self.entry;
+        self.events_off = hunt.design().events_off(&case.config);
+        if (self.is_new() || self.entry.is_undecided()) && !case.is_stall() {
+            let instance = case.config.instance.as_ref();
+            let mut steps = Counterexample::of(instance, &case.path, case.property_id());
+            // The comparison explains an added violation, unless it is a known bug.
+            if is_safe && (!self.entry.is_added() || diagnosis.known().is_some()) {
+                steps.explain(hunt.design().diagnoser.registry, instance, Some(diagnosis));
+            }
+            self.counterexample = Some(steps);
+        }
+        self
+    }
+}
+
 pub struct HuntResult {
     pub(crate) label: Label,
     /// The design in words, without the user's changes.
@@ -49,16 +113,19 @@ pub struct HuntResult {
     pub(super) notes: Vec<String>,
     /// If the design is a Kafka release, what its model assumes.
     pub(crate) assumptions: Vec<String>,
-    /// The new causes, then the findings, then the known limits and permitted losses. Each group is sorted by harm.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<Judged>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
-    pub fixed: Vec<Entry>,
+    pub fixed: Vec<Judged>,
     /// The harms of the change that no property describes, the worst first.
     pub(crate) costs: Vec<Cost>,
+    /// The losses of the user's rules that only a cluster has shown.
+    pub(super) cluster_losses: Vec<UnsafeRule>,
     /// What clients see differently. It never fails the hunt.
     pub(super) differences: Vec<equal_events::FoundDifference>,
     /// Set for the review of a patch.
     pub(super) unshared: Option<Unshared>,
+    /// The name of the design on its first size, and that of its baseline there.
+    pub(super) configurations: Vec<String>,
     pub coverage: Coverage,
     /// If nothing else fails the hunt, a sentence for each of the user's keys that had no effect.
     pub(super) untested: Vec<String>,
@@ -69,9 +136,6 @@ pub struct HuntResult {
     /// Why the hunt ended before its time, if that is a problem.
     pub cut: Option<String>,
     pub(super) failed_assertion: Option<FailedAssertion>,
-    pub(super) fail_on: FailOn,
-    pub(super) unconditional: bool,
-    pub(super) refuses_losses: bool,
     /// The own names of what `--until` selects, and its argument if no entry has that cause or property.
     pub(super) wanted: Vec<String>,
     pub(crate) missed: Option<String>,
@@ -81,10 +145,6 @@ pub struct HuntResult {
 
 /// Each hunt needs evidence of its own.
 pub fn conclusion(outcomes: &[HuntResult]) -> Conclusion {
-    ledger_of(outcomes).close()
-}
-
-fn ledger_of(outcomes: &[HuntResult]) -> Ledger {
     let mut ledger = Ledger::default();
     for outcome in outcomes {
         outcome.enter(&mut ledger);
@@ -93,21 +153,95 @@ fn ledger_of(outcomes: &[HuntResult]) -> Ledger {
     if !outcomes.iter().any(HuntResult::has_new_harm) && outcomes.iter().any(HuntResult::is_undecided) {
         ledger.mark(Cause::Lost);
     }
-    ledger
+    ledger.close()
 }
 
 impl HuntResult {
+    /// `spent` is the counted work of the other phases.
+    pub(super) fn new(hunt: &Hunt<'_>, label: Label, own: &Findings, review: Option<Review>, spent: Duration) -> Self {
+        let Review { found, mut fixed, equal_events, ending } = review.unwrap_or_else(|| Review {
+            found: own.found.clone(),
+            fixed: Vec::new(),
+            equal_events: EqualEvents::default(),
+            ending: Ending::default(),
+        });
+        let EqualEvents { mut costs, differences, events, covered, .. } = equal_events;
+        let Ending { mut cut, has_panicked, failed_assertion } = own.ending.then(&ending);
+        let design = hunt.design();
+        let baseline = hunt.pair().map(|pair| pair.baseline);
+
+        let judged = found.shown().map(|entry| found.judged(entry, &hunt.policy));
+        let mut entries: Vec<_> = judged.map(|one| one.explained(hunt, !has_panicked)).collect();
+        entries.sort_by_key(Judged::order);
+        fixed.sort_by_key(Judged::order);
+        let unshared = baseline.and_then(|baseline| Unshared::new(&design.config, &baseline.config, &events));
+        if unshared.is_some() && !has_panicked {
+            add_runs(entries.iter_mut().chain(&mut fixed), &mut costs);
+        }
+
+        let mut coverage = own.coverage.clone();
+        coverage.warnings.splice(..0, hunt.warnings());
+        covered.into_iter().for_each(|covered| coverage.set_compared(covered));
+        if own.has_found_wanted && hunt.wanted.is_any_new() && !entries.iter().any(Judged::is_new) {
+            cut.get_or_insert("the violation that ended it has a known cause after all; leave out --until".to_owned());
+        }
+        let is_listed = own.has_found_wanted || entries.iter().any(|one| hunt.wanted.names.contains(&one.entry.name()));
+        let mut outcome = Self {
+            label,
+            variant: design_in_words(&baseline.unwrap_or(design).general),
+            is_changed: baseline.is_some(),
+            notes: design.config.notes.clone(),
+            assumptions: Vec::from_iter(design.config.assumptions.clone()),
+            entries,
+            fixed,
+            costs,
+            cluster_losses: hunt.cluster_losses(),
+            differences,
+            unshared,
+            configurations: hunt.designs.iter().map(|one| one.config.instance.name().to_owned()).collect(),
+            coverage,
+            untested: Vec::new(),
+            seconds: spent.as_secs_f64(),
+            effort: hunt.options.effort,
+            seed: hunt.options.seed,
+            cut,
+            failed_assertion,
+            wanted: hunt.wanted.names.clone(),
+            missed: hunt.wanted.until.clone().filter(|_| !hunt.wanted.is_any_new() && !is_listed),
+            has_found_wanted: own.has_found_wanted,
+        };
+        // Only a pass needs to know that each change took effect.
+        if own.is_whole() && outcome.cut.is_none() && !outcome.has_failure() && !outcome.is_undecided() {
+            outcome.untested = [outcome.coverage.absent_pins.clone(), idle_changes(hunt, &outcome)].concat();
+        }
+        if outcome.effort.is_none() {
+            outcome.seconds = hunt.start.elapsed().as_secs_f64();
+        }
+        outcome
+    }
+
     pub(crate) fn conclusion(&self) -> Conclusion {
         conclusion(std::slice::from_ref(self))
     }
 
+    /// True if something other than an entry fails the hunt.
+    pub(super) fn has_other_harm(&self) -> bool {
+        self.costs.iter().any(Cost::fails)
+            || self.cluster_losses.iter().any(|loss| loss.ruling.fails)
+            || !self.label.unmet.is_empty()
+    }
+
     pub(super) fn has_new_harm(&self) -> bool {
-        self.costs.iter().any(Cost::fails) || self.entries.iter().any(|entry| entry.is_new() || self.refuses(entry))
+        self.has_other_harm() || self.entries.iter().any(|one| one.is_new() || one.is_refused())
+    }
+
+    fn has_failure(&self) -> bool {
+        self.has_other_harm() || self.entries.iter().any(|one| one.ruling.fails)
     }
 
     /// The counterexamples that only the design is known to have, and that may be added.
-    pub(super) fn undecided(&self) -> impl Iterator<Item = &Entry> {
-        self.entries.iter().filter(|entry| entry.is_undecided() && !entry.is_expected)
+    pub(super) fn undecided(&self) -> impl Iterator<Item = &Judged> {
+        self.entries.iter().filter(|one| one.entry.is_undecided() && !one.is_expected())
     }
 
     /// True if the hunt cannot say that it has found no added harm.
@@ -118,9 +252,8 @@ impl HuntResult {
     }
 
     fn enter(&self, ledger: &mut Ledger) {
-        let has_failure = self.costs.iter().any(Cost::fails) || self.entries.iter().any(|entry| self.fails(entry));
         // A limit costs only its own hunt, so the others still need their evidence.
-        let is_explained = has_failure || self.has_found_wanted || self.cut.is_some();
+        let is_explained = self.has_failure() || self.has_found_wanted || self.cut.is_some();
         ledger.require(&self.label.name, is_explained || self.coverage.has_evidence && self.untested.is_empty(), || {
             let limit = if self.effort.is_some() { "--effort" } else { "--time-limit" };
             if self.coverage.has_evidence {
@@ -128,23 +261,21 @@ impl HuntResult {
             }
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });
-        self.cut.iter().for_each(|_| ledger.mark(Cause::Lost));
-        if has_failure {
+        if self.cut.is_some() {
+            ledger.mark(Cause::Lost);
+        }
+        if self.has_failure() {
             ledger.mark(Cause::Unexpected);
         }
     }
+}
 
-    /// A permitted loss is a violation only for a user who has dropped the conditions.
-    pub(crate) fn fails(&self, entry: &Entry) -> bool {
-        match self.fail_on {
-            _ if self.refuses(entry) => true,
-            FailOn::Any => entry.is_new() || self.unconditional || entry.cause().permitted().is_none(),
-            FailOn::New => entry.is_new(),
-        }
+fn add_runs<'e>(entries: impl Iterator<Item = &'e mut Judged>, costs: &mut [Cost]) {
+    for Judged { entry, runs, .. } in entries {
+        let other = entry.compared.as_ref().and_then(|compared| compared.other.as_ref());
+        *runs = Some(Runs::new(&entry.case.config, &entry.case.path, other));
     }
-
-    /// True for a loss that the settings of an unconditional file permit, and that the file does not expect.
-    pub(super) fn refuses(&self, entry: &Entry) -> bool {
-        self.refuses_losses && entry.cause().permitted().is_some() && !entry.is_expected
+    for cost in costs {
+        cost.runs = Some(Runs::new(&cost.sides.changed, &cost.harmful.path, Some(&cost.sides.baseline)));
     }
 }

@@ -14,12 +14,11 @@ use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::effort;
 use fencepost_engine::limits::StopReason;
 use fencepost_engine::simulate::Random;
-use fencepost_registry::config::{Question, ResolvedConfig};
 
-use super::plan::Change;
+use super::Entry;
+use super::find::Finder;
 use super::searches::{Handler, Task};
 use super::stored::Misfit;
-use super::{Entry, Hunt};
 
 /// No more threads than this can be busy. Another number gives other reports.
 const AHEAD: usize = 16;
@@ -62,7 +61,7 @@ struct Running<'h> {
 }
 
 struct Schedule<'h> {
-    hunt: &'h Hunt<'h>,
+    finder: &'h Finder<'h>,
     /// The work of all tasks together. Without `--effort`, it only sizes the shares.
     budget: Duration,
     /// The work of each [`Kind`]. A running task counts with what it has reserved.
@@ -74,12 +73,12 @@ struct Schedule<'h> {
     ends: Option<[Instant; 2]>,
 }
 
-impl Hunt<'_> {
+impl Finder<'_> {
     pub(super) fn search(&self) {
-        effort::set_prices(self.plan.prices());
+        effort::set_prices(self.design.plan.prices());
         let (misfits, replaying) = match catch_unwind(AssertUnwindSafe(|| effort::measured(|| self.replay_stored()))) {
             Ok(replayed) => replayed,
-            Err(panic) => return self.panicked("a stored counterexample", Some(FailedAssertion::of(&*panic))),
+            Err(panic) => return self.halt.panicked("a stored counterexample", Some(FailedAssertion::of(&*panic))),
         };
         let mut schedule = Schedule::new(self, misfits, replaying);
         let (jobs, queue) = mpsc::channel::<Job<'_>>();
@@ -89,7 +88,7 @@ impl Hunt<'_> {
         std::thread::scope(|scope| {
             for _ in 0..workers {
                 scope.spawn(|| {
-                    effort::set_prices(self.plan.prices());
+                    effort::set_prices(self.design.plan.prices());
                     std::iter::from_fn(next_job).for_each(|job| job());
                 });
             }
@@ -102,32 +101,24 @@ impl Hunt<'_> {
                 }
                 schedule.finish(&oldest);
             }
-            if self.options.effort.is_some() && self.limits.stopped() == Some(StopReason::Time) {
-                self.out_of_time();
+            if self.effort.is_some() && self.limits.stopped() == Some(StopReason::Time) {
+                self.halt.out_of_time();
             }
             self.limits.interrupted.store(true, Ordering::Relaxed);
             self.work().spent = replaying + schedule.spent.iter().sum();
             drop(jobs);
         });
         if let Err(panic) = catch_unwind(AssertUnwindSafe(|| self.confirm_properties())) {
-            self.panicked("the search for a cause", Some(FailedAssertion::of(&*panic)));
+            self.halt.panicked("the search for a cause", Some(FailedAssertion::of(&*panic)));
         }
-    }
-
-    /// The user's design within these bounds. The pins replace their values. `None` if the result is invalid.
-    pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, ResolvedConfig)> {
-        bounds.retain(|(key, _)| !self.diagnoser.pinned.contains(key));
-        let question = Question { bounds: [bounds, self.question.bounds.clone()].concat(), ..self.question.clone() };
-        let config = self.diagnoser.registry.configure(&question).ok()?;
-        Some((question, config))
     }
 }
 
 impl<'h> Schedule<'h> {
-    fn new(hunt: &'h Hunt<'h>, misfits: Vec<Misfit>, replaying: Duration) -> Self {
+    fn new(finder: &'h Finder<'h>, misfits: Vec<Misfit>, replaying: Duration) -> Self {
         let now = Instant::now();
-        let time = hunt.limits.deadline.map(|end| end.saturating_duration_since(now));
-        let (budget, ends) = match hunt.options.effort {
+        let time = finder.limits.deadline.map(|end| end.saturating_duration_since(now));
+        let (budget, ends) = match finder.effort {
             // Every stored path is replayed, whatever that costs, but the searches keep half of the effort.
             Some(effort) => (effort.saturating_sub(replaying).max(effort / 2), None),
             None => (
@@ -136,7 +127,7 @@ impl<'h> Schedule<'h> {
             ),
         };
         Self {
-            hunt,
+            finder,
             budget,
             spent: Default::default(),
             draws: 0,
@@ -148,7 +139,7 @@ impl<'h> Schedule<'h> {
 
     /// The work that is neither spent nor reserved.
     fn left(&self) -> Duration {
-        self.hunt.options.effort.map_or(Duration::MAX, |_| self.budget.saturating_sub(self.searching()))
+        self.finder.effort.map_or(Duration::MAX, |_| self.budget.saturating_sub(self.searching()))
     }
 
     /// The work of all tasks but the fair runs.
@@ -158,17 +149,17 @@ impl<'h> Schedule<'h> {
 
     /// The fair runs come late, because a violated property says more about a mistake than a stall does.
     fn is_fair_run_due(&self) -> bool {
-        let (has_begun, others) = match self.hunt.options.effort {
+        let (has_begun, others) = match self.finder.effort {
             Some(effort) => (self.left().is_zero(), effort),
             None => (!self.spent[Kind::Sampling as usize].is_zero(), self.searching()),
         };
-        has_begun && self.spent[Kind::Fair as usize] < others / FAIR_SHARE && self.hunt.takes_fair_runs()
+        has_begun && self.spent[Kind::Fair as usize] < others / FAIR_SHARE && self.finder.takes_fair_runs()
     }
 
     fn is_over(&self) -> bool {
         self.left().is_zero() && !self.is_fair_run_due()
-            || self.hunt.limits.stopped().is_some()
-            || self.hunt.plan.large.is_empty() && self.hunt.work().ladder.is_done()
+            || self.finder.limits.stopped().is_some()
+            || self.finder.design.plan.large.is_empty() && self.finder.work().ladder.is_done()
     }
 
     fn fill(&mut self, jobs: &mpsc::Sender<Job<'h>>) {
@@ -195,7 +186,7 @@ impl<'h> Schedule<'h> {
         });
         let cost = match cost {
             Ok(cost) => cost,
-            Err(panic) => return self.hunt.panicked(&task.configuration, Some(FailedAssertion::of(&*panic))),
+            Err(panic) => return self.finder.halt.panicked(&task.configuration, Some(FailedAssertion::of(&*panic))),
         };
         let spent = &mut self.spent[task.kind as usize];
         *spent = spent.saturating_sub(task.reserved) + cost;
@@ -203,12 +194,12 @@ impl<'h> Schedule<'h> {
 
     fn draw(&mut self) -> (Kind, Draw<'h>) {
         self.draws += 1;
-        let (hunt, mut random) = (self.hunt, Random::new(self.hunt.options.seed, self.draws));
+        let (finder, mut random) = (self.finder, Random::new(self.finder.options.seed, self.draws));
         let [stored, opening, exhausting, sampling, following, permitting, _] = self.spent;
         let drawn = |kind, task: Option<Task<'h>>| (kind, task.map_or(Draw::Blank, Draw::Task));
 
         if self.is_fair_run_due() {
-            return drawn(Kind::Fair, hunt.seek_stalls(random));
+            return drawn(Kind::Fair, finder.seek_stalls(random));
         }
         let share = (self.budget / STORED_SHARE).saturating_sub(stored);
         if !share.is_zero()
@@ -216,36 +207,36 @@ impl<'h> Schedule<'h> {
             && let Some(misfit) = self.misfits.pop_front()
         {
             let time = misfit.time(share, self.misfits.len());
-            return drawn(Kind::Stored, Some(hunt.search_stored(&misfit, time)));
+            return drawn(Kind::Stored, Some(finder.search_stored(&misfit, time)));
         }
         if permitting <= (sampling + opening) / 2
-            && let Some(permit) = hunt.open_permit(&mut random)
+            && let Some(permit) = finder.open_permit(&mut random)
         {
-            let size = hunt.plan.draw(&mut random, None).0.with(random.pick(&permit.with));
-            let task = hunt.within(size).map(|(question, _)| hunt.seek_permitted(permit, &question, random));
+            let size = finder.design.plan.draw(&mut random, None).0.with(random.pick(&permit.with));
+            let task = finder.design.within(size).map(|(question, _)| finder.seek_permitted(permit, &question, random));
             return drawn(Kind::Permitting, task);
         }
         let may_open = self.ends.map_or(opening < self.budget / OPENING_SHARE, |[_, end]| Instant::now() < end);
-        if may_open && !hunt.work().ladder.has_finished_opening() {
-            let Some(rung) = hunt.work().ladder.take_opening() else { return (Kind::Opening, Draw::Wait) };
-            return drawn(Kind::Opening, hunt.exhaust(rung, self.left()));
+        if may_open && !finder.work().ladder.has_finished_opening() {
+            let Some(rung) = finder.work().ladder.take_opening() else { return (Kind::Opening, Draw::Wait) };
+            return drawn(Kind::Opening, finder.exhaust(rung, self.left()));
         }
-        let entry = if 2 * following < sampling { hunt.found().next_to_follow_up() } else { None };
-        let rung = if entry.is_none() && exhausting <= sampling { hunt.work().ladder.take() } else { None };
+        let entry = if 2 * following < sampling { finder.found().next_to_follow_up() } else { None };
+        let rung = if entry.is_none() && exhausting <= sampling { finder.work().ladder.take() } else { None };
         if let Some(rung) = rung {
-            return drawn(Kind::Exhausting, hunt.exhaust(rung, self.left()));
+            return drawn(Kind::Exhausting, finder.exhaust(rung, self.left()));
         }
         let near = entry.as_ref().filter(|entry| entry.case.shortest).map(Entry::bounds);
-        let (size, levels) = hunt.plan.draw(&mut random, near);
+        let (size, levels) = finder.design.plan.draw(&mut random, near);
         let kind = if entry.is_some() { Kind::FollowingUp } else { Kind::Sampling };
-        let task = hunt.within(hunt.plan.combine(size, &levels)).map(|(question, config)| {
+        let task = finder.design.within(finder.design.plan.combine(size, &levels)).map(|(question, config)| {
             if let Some(entry) = entry {
-                return hunt.follow_up(&entry, &question, levels, random);
+                return finder.follow_up(&entry, &question, levels, random);
             }
             // Some walks keep a cause, to find another one with the same fix.
             let keeps = random.choose(2) == Some(0);
-            let fixes = hunt.fixes(&|found, repair| keeps && found.hides_cause(repair, &config));
-            hunt.sample(&question, fixes, None, levels, random)
+            let fixes = finder.fixes(&|found, repair| keeps && found.hides_cause(repair, &config));
+            finder.sample(&question, fixes, None, levels, random)
         });
         drawn(kind, task)
     }

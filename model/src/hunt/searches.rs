@@ -20,9 +20,10 @@ use fencepost_engine::survey::Strategy;
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::{Found, Lean, Query, Until};
 
+use super::Entry;
+use super::find::Finder;
 use super::ladder::Rung;
-use super::{Entry, Hunt};
-use crate::cause::{Case, Repair, harm_rank, repaired};
+use crate::cause::{Case, Repair, harm_rank};
 
 /// The steps of the walks on one set of bounds.
 pub(super) const SAMPLE_STEPS: usize = 10_000;
@@ -69,14 +70,7 @@ pub(super) struct Searched {
     paths: Vec<(usize, Indices)>,
 }
 
-impl Hunt<'_> {
-    /// The question after these repairs, and its configuration.
-    pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, ResolvedConfig) {
-        let question = repaired(question, fixes);
-        let config = self.diagnoser.registry.configure(&question).expect("a repair keeps the bounds valid");
-        (question, config)
-    }
-
+impl Finder<'_> {
     /// Searches for at most `time`, or until one of the `wanted` properties is violated.
     pub(super) fn survey(&self, config: &ResolvedConfig, wanted: u64, time: Duration) -> Searched {
         let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
@@ -97,9 +91,9 @@ impl Hunt<'_> {
         self.work().tally.note(config, PropertyFlags { failed, applied });
         match cut {
             Some(StopReason::Panicked) => {
-                self.panicked(config.instance.name(), config.instance.failed_assertion(&self.limits));
+                self.halt.panicked(config.instance.name(), config.instance.failed_assertion(&self.limits));
             }
-            Some(StopReason::Memory) => self.out_of_memory(),
+            Some(StopReason::Memory) => self.halt.out_of_memory(),
             _ => {}
         }
         self.triage_all(question, config, searched.paths.clone(), fixes)
@@ -109,12 +103,14 @@ impl Hunt<'_> {
     /// those bounds are invalid, or were exhausted before.
     pub(super) fn exhaust(&self, rung: Rung, most: Duration) -> Option<Task<'_>> {
         let (size, levels) = &rung.point;
-        let Some((question, config)) = self.within(self.plan.combine(self.plan.sizes[*size].clone(), levels)) else {
+        let Some((question, config)) =
+            self.design.within(self.design.plan.combine(self.design.plan.sizes[*size].clone(), levels))
+        else {
             self.work().ladder.skip(&rung);
             return None;
         };
         let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, &config));
-        let (question, config) = self.with_fixes(&question, &fixes);
+        let (question, config) = self.design.with_fixes(&question, &fixes);
         let earlier_time = self.work().tally.time_of(&config);
         if let Some(time) = earlier_time {
             self.work().ladder.finish(&rung, time);
@@ -150,7 +146,7 @@ impl Hunt<'_> {
 
     /// The cost of the walks on one set of bounds.
     pub(super) fn sample_time(&self) -> Duration {
-        Duration::from_nanos(self.plan.prices().step_ns * SAMPLE_STEPS as u64)
+        Duration::from_nanos(self.design.plan.prices().step_ns * SAMPLE_STEPS as u64)
     }
 
     /// Prepares weighted walks with these `levels` of the faults. They continue the violation `from`, if it also occurs in
@@ -163,9 +159,9 @@ impl Hunt<'_> {
         levels: Vec<usize>,
         mut random: Random,
     ) -> Task<'_> {
-        let (question, config) = self.with_fixes(question, &fixes);
+        let (question, config) = self.design.with_fixes(question, &fixes);
         let start = from
-            .and_then(|case| self.diagnoser.moved(case, question.clone()))
+            .and_then(|case| self.design.diagnoser.moved(case, question.clone()))
             .map_or(Indices(vec![0]), |case| case.path);
         let unmet = self.work().tally.unmet(&config);
         let search = move |config: &ResolvedConfig| {
@@ -195,9 +191,9 @@ impl Hunt<'_> {
             Some(property) if random.choose(FOLLOW_UPS_PER_SEARCH) == Some(0) => property,
             _ => return self.sample(question, fixes, Some(&entry.case), levels, random),
         };
-        let (question, config) = self.with_fixes(question, &fixes);
+        let (question, config) = self.design.with_fixes(question, &fixes);
         let search = move |_: &ResolvedConfig| {
-            effort::within(FOLLOW_UP_TIME, || self.diagnoser.searched(question, property, &self.limits))
+            effort::within(FOLLOW_UP_TIME, || self.design.diagnoser.searched(question, property, &self.limits))
         };
         Task::new(config, FOLLOW_UP_TIME, search, move |_, case| {
             if let Some(case) = case {
@@ -218,7 +214,7 @@ impl Hunt<'_> {
         let properties = config.instance.properties();
         paths.sort_by_key(|(property, _)| harm_rank(config.model(), properties[*property].id));
         let mut cases = paths.iter().filter_map(|(property, path)| {
-            self.diagnoser.case(question.clone(), *property, &config.instance.script(path))
+            self.design.diagnoser.case(question.clone(), *property, &config.instance.script(path))
         });
         cases.any(|case| self.triage(&case, fixes))
     }

@@ -13,11 +13,12 @@ use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
 use indexmap::IndexMap;
 
+use super::Entry;
 use super::boundaries::Boundary;
 use super::enlarged::enlarged;
+use super::find::Finder;
 use super::plan::Change;
 use super::searches::Task;
-use super::{Entry, Hunt};
 use crate::cause::{Case, Diagnoser, Repair};
 use crate::embedded::{Model, records};
 
@@ -56,7 +57,7 @@ pub struct Stored {
     /// The configuration of that question.
     pub config: ResolvedConfig,
     /// The keys in which it differs from the general bounds.
-    bounds: Change,
+    pub(super) bounds: Change,
     pub(super) property: usize,
     /// `None` if the model was edited, and no longer has the path's steps.
     pub(super) script: Option<Script>,
@@ -135,7 +136,7 @@ impl Stored {
 }
 
 /// The bounds of stored paths that no longer lead to their violation.
-pub struct Misfit {
+pub(super) struct Misfit {
     question: Question,
     /// The properties of those paths, one bit each.
     properties: u64,
@@ -153,14 +154,14 @@ impl Misfit {
     }
 }
 
-impl Hunt<'_> {
+impl Finder<'_> {
     /// Enters the violations to which the paths still lead. Returns the bounds of the others, the likeliest first.
-    pub fn replay_stored(&self) -> Vec<Misfit> {
-        let mut paths: Vec<_> = self.stored.iter().filter(|_| self.options.replays_stored).collect();
+    pub(super) fn replay_stored(&self) -> Vec<Misfit> {
+        let mut paths: Vec<_> = self.design.stored.iter().filter(|_| self.options.replays_stored).collect();
         paths.sort_by_key(|stored| !self.is_asked_for(stored));
         let (mut misfits, mut others) = (IndexMap::<String, Misfit>::new(), Vec::new());
         // A short time limit must leave room for the searches that give the hunt its evidence.
-        let (now, deadline) = (Instant::now(), self.limits.deadline.filter(|_| self.options.effort.is_none()));
+        let (now, deadline) = (Instant::now(), self.limits.deadline.filter(|_| self.effort.is_none()));
         let half_time = deadline.map(|end| now + end.saturating_duration_since(now) / 2);
         let goes_on = || {
             half_time.is_none_or(|end| Instant::now() < end)
@@ -169,27 +170,29 @@ impl Hunt<'_> {
         };
         let mut lost = Vec::new();
         self.work().tally.stored.not_reached = paths.len();
-        for stored in paths.into_iter().take_while(|_| goes_on()) {
+        // The paths about the user's own change come first. Even a short time limit must not let their harms pass.
+        let is_due = |stored: &&Stored| goes_on() || self.is_asked_for(stored) && !self.has_found_wanted();
+        for stored in paths.into_iter().take_while(is_due) {
             self.work().tally.stored.not_reached -= 1;
             self.replay_with_its_events(stored);
-            let candidates = self.bounds_of(&self.own_bounds(stored), &stored.config);
+            let candidates = self.design.bounds_of(&self.design.own_bounds(stored), &stored.config);
             let Some((question, config)) = self.fitting(stored, &candidates) else {
                 self.work().tally.stored.unfit += 1;
                 continue;
             };
-            let case = stored.case(&self.diagnoser, question.clone());
+            let case = stored.case(&self.design.diagnoser, question.clone());
             if let Some(script) = &stored.script {
                 // In another design, a finding's path may reach only a milder harm of that finding.
                 let finding = Bug::modelled_finding(&stored.about).filter(|_| case.is_none());
                 for other in stored
                     .other_violations(&config)
-                    .filter_map(|one| self.diagnoser.case(question.clone(), one, script))
+                    .filter_map(|one| self.design.diagnoser.case(question.clone(), one, script))
                 {
                     let own = finding.filter(|finding| finding.properties.contains(&other.property_id()));
                     others.push((other, own.map(|finding| finding.name)));
                 }
-                let is_direct = case.is_some() || self.question.bounds.is_empty();
-                let fits = is_direct || stored.is_boundary || stored.fits(&self.diagnoser, &question);
+                let is_direct = case.is_some() || self.design.question.bounds.is_empty();
+                let fits = is_direct || stored.is_boundary || stored.fits(&self.design.diagnoser, &question);
                 let tally = &mut self.work().tally.stored;
                 *(if fits { &mut tally.replayed } else { &mut tally.unfit }) += 1;
                 lost.extend((!is_direct).then_some((stored, candidates, fits)));
@@ -216,13 +219,13 @@ impl Hunt<'_> {
         // Most of these have a cause that a path of its own has already named.
         others.into_iter().take_while(|_| goes_on()).for_each(|(case, about)| self.triage_stored(case, about));
         self.found().entries.iter_mut().for_each(|entry| entry.is_stored = true);
-        let short = self.plan.probes.iter().map(|bounds| (bounds, PROBE_TIME));
-        let probes = short.chain(self.plan.long_probes.iter().map(|bounds| (bounds, LONG_PROBE_TIME)));
+        let short = self.design.plan.probes.iter().map(|bounds| (bounds, PROBE_TIME));
+        let probes = short.chain(self.design.plan.long_probes.iter().map(|bounds| (bounds, LONG_PROBE_TIME)));
         for (bounds, time) in probes.take_while(|_| self.options.replays_stored && goes_on()) {
-            let Some((question, _)) = self.within(bounds.clone()) else { continue };
+            let Some((question, _)) = self.design.within(bounds.clone()) else { continue };
             let properties = !self.unrepairable();
             let probe = Misfit { question, properties, is_likely: false };
-            let enter = (self.search_stored(&probe, time).search)();
+            let enter = (self.search_stored(&probe, self.options.brief(time)).search)();
             enter();
         }
         let mut misfits: Vec<_> = misfits.into_values().collect();
@@ -234,13 +237,18 @@ impl Hunt<'_> {
     ///
     /// The hunt does not search with that event, so it enters only a harm that the user's change adds.
     fn replay_with_its_events(&self, stored: &Stored) {
-        let needs_event = stored.bounds.0.iter().any(|(key, _)| self.plan.off.contains_key(key));
-        if !needs_event || self.baseline.is_none() {
+        let needs_event = stored.bounds.0.iter().any(|(key, _)| self.design.plan.off.contains_key(key));
+        if !needs_event || self.pair.is_none() {
             return;
         }
-        let candidates = self.bounds_of(&stored.bounds, &stored.config);
-        if let Some(case) = candidates.into_iter().find_map(|(question, _)| stored.case(&self.diagnoser, question)) {
-            self.enter_if_added(&case);
+        let diagnoser = &self.design.diagnoser;
+        for (question, config) in self.design.bounds_of(&stored.bounds, &stored.config) {
+            // In another design, the path may reach only another harm.
+            let mut properties = std::iter::once(stored.property).chain(stored.other_violations(&config));
+            let case = |property| diagnoser.case(question.clone(), property, stored.script.as_ref()?);
+            if properties.any(|property| case(property).is_some_and(|case| self.enter_if_added(&case))) {
+                return;
+            }
         }
     }
 
@@ -249,14 +257,18 @@ impl Hunt<'_> {
         let (instance, finding) = (&case.config.instance, Bug::modelled_finding(&stored.about)?);
         let id = finding.properties[1..]
             .iter()
-            .find(|id| self.wanted.iter().any(|name| name == instance.property_name(id)))?;
-        self.diagnoser.searched(case.question.clone(), instance.find_property(id).ok()?, &self.diagnoser.limits)
+            .find(|id| self.wanted.names.iter().any(|name| name == instance.property_name(id)))?;
+        self.design.diagnoser.searched(
+            case.question.clone(),
+            instance.find_property(id).ok()?,
+            &self.design.diagnoser.limits,
+        )
     }
 
     pub(super) fn search_stored(&self, misfit: &Misfit, time: Duration) -> Task<'_> {
-        let (_, own) = self.with_fixes(&misfit.question, &[]);
+        let (_, own) = self.design.with_fixes(&misfit.question, &[]);
         let fixes = self.fixes(&|found, repair| found.hides_cause(repair, &own));
-        let (question, config) = self.with_fixes(&misfit.question, &fixes);
+        let (question, config) = self.design.with_fixes(&misfit.question, &fixes);
         let wanted = misfit.properties;
         let search = move |config: &ResolvedConfig| self.survey(config, wanted, time);
         Task::new(config, time, search, move |config, searched| {
@@ -269,22 +281,6 @@ impl Hunt<'_> {
         })
     }
 
-    /// The user's design in the bounds of `small`, raised as far as the pins need.
-    ///
-    /// If the pins add brokers or members, the same bounds come first with those idle.
-    pub(super) fn bounds_of(&self, bounds: &Change, small: &ResolvedConfig) -> Vec<(Question, ResolvedConfig)> {
-        let is_valid = |bounds: &Change| self.within(bounds.clone()).is_some();
-        let raised = self.plan.raised(bounds, &self.general, &self.question.bounds, &is_valid);
-        let Some((question, config)) = self.within(raised.clone()) else { return Vec::new() };
-        let idle = idle(small, &config).and_then(|idle| self.within(raised.with(&idle)));
-        idle.into_iter().chain([(question, config)]).collect()
-    }
-
-    /// The path's bounds without the events that are off.
-    pub(super) fn own_bounds(&self, stored: &Stored) -> Change {
-        Change(stored.bounds.0.iter().filter(|(key, _)| !self.plan.off.contains_key(key)).cloned().collect())
-    }
-
     /// The first of the candidates in which the path leads to its violation, or else the last one.
     fn fitting(
         &self,
@@ -294,9 +290,9 @@ impl Hunt<'_> {
         let (last, earlier) = candidates.split_last()?;
         let fits = |(question, _): &&(Question, ResolvedConfig)| {
             if stored.is_boundary {
-                stored.case(&self.diagnoser, question.clone()).is_some()
+                stored.case(&self.design.diagnoser, question.clone()).is_some()
             } else {
-                stored.fits(&self.diagnoser, question)
+                stored.fits(&self.design.diagnoser, question)
             }
         };
         Some(earlier.iter().find(fits).unwrap_or(last).clone())
@@ -304,19 +300,19 @@ impl Hunt<'_> {
 
     /// If the path violates a property in the user's design without the pins, looks for that violation with them.
     fn carried_over(&self, stored: &Stored, candidates: &[(Question, ResolvedConfig)]) -> Option<Case> {
-        let small = Question { bounds: self.own_bounds(stored).0, ..self.question.clone() };
-        let small = stored.case(&self.diagnoser, small.clone()).or_else(|| {
-            let property = stored.other_violations(&self.diagnoser.registry.configure(&small).ok()?).next()?;
-            self.diagnoser.case(small, property, stored.script.as_ref()?)
+        let small = Question { bounds: self.design.own_bounds(stored).0, ..self.design.question.clone() };
+        let small = stored.case(&self.design.diagnoser, small.clone()).or_else(|| {
+            let property = stored.other_violations(&self.design.diagnoser.registry.configure(&small).ok()?).next()?;
+            self.design.diagnoser.case(small, property, stored.script.as_ref()?)
         })?;
-        candidates.iter().find_map(|(question, _)| enlarged(&self.diagnoser, &small, question))
+        candidates.iter().find_map(|(question, _)| enlarged(&self.design.diagnoser, &small, question))
     }
 
     fn enter_stored(&self, stored: &Stored, case: Case) {
         self.work().tally.note_stored(&case);
         // The right model passes such a path, so no known cause excuses its failure.
-        if stored.is_boundary && stored.case(&self.diagnoser, stored.origin.clone()).is_some() {
-            let known = self.diagnoser.diagnose(&case).cause;
+        if stored.is_boundary && stored.case(&self.design.diagnoser, stored.origin.clone()).is_some() {
+            let known = self.design.diagnoser.diagnose(&case).cause;
             if !known.is_new() {
                 return self.record(Entry { is_at_boundary: true, ..Entry::new(known, case) });
             }
@@ -333,21 +329,26 @@ impl Hunt<'_> {
     fn is_asked_for(&self, stored: &Stored) -> bool {
         let about = Some(stored.about.as_str());
         let fix = Bug::modelled_finding(&stored.about).and_then(|finding| finding.rule);
-        let mutant = self.question.parts().mutant;
-        let has_changed = |rule: &str| self.design.changed_rules.iter().any(|(key, _)| key == rule);
+        let mutant = self.design.question.parts().mutant;
+        let has_changed = |rule: &str| self.design.config.changed_rules.iter().any(|(key, _)| key == rule);
         let is_undone = |bug: &Bug| {
             mutant.is_some() && bug.mutant == mutant
                 || has_changed(&bug.key())
                 || bug.fixed_rules().any(|(key, _)| has_changed(key))
         };
-        self.wanted.contains(&stored.about)
+        self.wanted.names.contains(&stored.about)
             || mutant == about
             || Bug::past().any(|bug| bug.name == stored.about && is_undone(bug))
-            || self.design.changed_rules.iter().any(|(key, value)| stored.about.split_once('=') == Some((key, value)))
+            || self
+                .design
+                .config
+                .changed_rules
+                .iter()
+                .any(|(key, value)| stored.about.split_once('=') == Some((key, value)))
             || fix.is_some_and(|(key, _)| has_changed(key)) && self.lacks_fix(stored)
     }
 
     fn lacks_fix(&self, stored: &Stored) -> bool {
-        Bug::modelled_finding(&stored.about).and_then(Repair::of).is_some_and(|fix| self.repairs.contains(&fix))
+        Bug::modelled_finding(&stored.about).and_then(Repair::of).is_some_and(|fix| self.design.repairs.contains(&fix))
     }
 }

@@ -16,7 +16,7 @@ use crate::check::rows::Columns;
 use crate::check::schedule::Item;
 use crate::check::verdict::Answer;
 use crate::report::{Found, Unjudged};
-use crate::request::limits::{CUT_SHORT, Watchdog};
+use crate::request::watchdog::Searching;
 
 /// A check that ends sooner than this leaves its violations to the summary.
 const PATIENCE: Duration = Duration::from_secs(5);
@@ -52,13 +52,13 @@ pub(crate) struct Announcer {
     waiting: Mutex<Vec<String>>,
     /// True if only one configuration runs. Otherwise the violations that the matrix expects would hide the others.
     is_single: bool,
-    _watchdog: Watchdog,
+    _stage: Searching,
 }
 
 impl Announcer {
     pub(crate) fn new(jobs: &[Job], reports: &Reports, options: &Options, is_patient: bool, columns: Columns) -> Self {
-        let compared = jobs.iter().filter(|job| matches!(job.expects, Expects::Anything | Expects::Baseline));
-        let (on_exit, start) = (reports.clone(), Instant::now());
+        let compared = jobs.iter().filter(|job| job.expects == Expects::Anything || job.is_changed_column());
+        let start = Instant::now();
         Self {
             display: if std::io::stderr().is_terminal() {
                 Display::Terminal(Bars::default())
@@ -73,7 +73,7 @@ impl Announcer {
             start,
             waiting: Mutex::default(),
             is_single: jobs.len() == 1,
-            _watchdog: Watchdog::start(&options.limits, move |message| on_exit.fail(message, CUT_SHORT)),
+            _stage: Searching::start(),
         }
     }
 }

@@ -46,7 +46,7 @@ fn added(outcome: &HuntResult) -> Vec<Harm<'_>> {
         name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-")
     };
     let mut all = Vec::new();
-    for entry in outcome.entries.iter().filter(|entry| entry.is_added()) {
+    for entry in outcome.entries.iter().map(|judged| &judged.entry).filter(|entry| entry.is_added()) {
         let Some(baseline) = entry.compared.as_ref().and_then(|compared| compared.other.as_ref()) else { continue };
         all.push(Harm {
             name: name(&entry.name(), entry.case.property_name()),

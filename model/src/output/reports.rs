@@ -17,6 +17,7 @@ use crate::error::CliError;
 use crate::render::check::ci;
 use crate::report::{Found, Report};
 use crate::request::limits::CUT_SHORT;
+use crate::request::watchdog::{self, Stage};
 use crate::terminal::{print, warn};
 
 /// The flags of the three reports.
@@ -68,7 +69,7 @@ pub(crate) struct Reports {
 
 impl Reports {
     /// Checks before the run that the three report paths can be written. If one cannot, the error is written to the
-    /// other reports.
+    /// other reports. So is the watchdog's, if that ends the run.
     pub(crate) fn claim(paths: [Option<&Path>; 3], outputs: &mut Outputs) -> Result<Self, CliError> {
         let (mut reports, mut refusal) = (Self::default(), None);
         for (claimed, path) in reports.paths.iter_mut().zip(paths).filter_map(|(slot, path)| Some((slot, path?))) {
@@ -77,7 +78,11 @@ impl Reports {
                 Err(source) => refusal = refusal.or(Some(CliError::File { path: path.to_owned(), source })),
             }
         }
-        let Some(error) = refusal.or_else(|| reports.write_unfinished(&[]).err()) else { return Ok(reports) };
+        let Some(error) = refusal.or_else(|| reports.write_unfinished(&[]).err()) else {
+            let on_exit = reports.clone();
+            watchdog::before_exit(move |message| on_exit.fail(message, CUT_SHORT));
+            return Ok(reports);
+        };
         reports.paths = reports.paths.map(|path| path.filter(|path| path.is_file()));
         reports.fail(&error.to_string(), error.exit_code());
         Err(error)
@@ -116,6 +121,8 @@ impl Reports {
         error: Option<CliError>,
         render: impl FnOnce() -> Rendered,
     ) -> Result<(), CliError> {
+        // The reader of a pipe may take any time.
+        watchdog::enter(Stage::Waiting);
         let printed = print(text).map_err(CliError::from);
         let mut ending = error.map_or(printed, Err);
         if self.paths.iter().any(Option::is_some) {

@@ -16,7 +16,6 @@ use fencepost_run::TestFolder;
 
 use crate::cause::{Diagnoser, Diagnosis, Length, Repair, repaired};
 use crate::check::outcome::CheckResult;
-use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::Plan;
 use crate::check::progress::Nothing;
 use crate::check::verdict::Answer;
@@ -24,6 +23,7 @@ use crate::check::{self, Options};
 use crate::error::CliError;
 use crate::hunt::{self, Entry};
 use crate::matrix::Matrix;
+use crate::question::{Accepted, Expected, ExpectedVerdict, Request};
 use crate::question_file;
 use crate::request::overrides::Overrides;
 use crate::search_choice::Engine;
@@ -49,8 +49,8 @@ pub(crate) fn save(
         let mut first_cut = None;
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "an estimate")]
         checker.states_left.set(if only_failing { (outcome.seconds * STATES_PER_SECOND) as u64 } else { u64::MAX });
-        for entry in outcome.entries.iter().filter(|entry| !only_failing || outcome.fails(entry)) {
-            let cut = save_entry(entry, &origin, folder, checker)?;
+        for judged in outcome.entries.iter().filter(|judged| !only_failing || judged.ruling.fails) {
+            let cut = save_entry(&judged.entry, &origin, folder, checker)?;
             first_cut = first_cut.or(cut.filter(|cut| *cut != StopReason::States));
         }
         Ok(first_cut)
@@ -185,6 +185,13 @@ impl<'a> Checker<'a> {
                 }
             }
             if draft.size() == before {
+                // An expectation does not excuse another cause that the file's rules add.
+                let is_new = |pair: &&Accepted| !draft.expected.accepted.contains(pair);
+                let added: Vec<_> = run.judged.unaccepted.iter().filter(is_new).cloned().collect();
+                if !added.is_empty() {
+                    draft.expected.accepted.extend(added);
+                    continue;
+                }
                 return Err("it still fails for a cause that was not identified".to_owned());
             }
         }
@@ -263,8 +270,12 @@ impl<'a> Checker<'a> {
             return Err(self.cut_short(cut));
         }
         let mut plan = Plan::default();
-        plan.add_question(self.read(draft, fix).map_err(|error| error.to_string())?, None);
-        plan.jobs[0].explained = if names_causes { u64::MAX } else { 0 };
+        plan.add_question(self.read(draft, fix).map_err(|error| error.to_string())?, self.registry);
+        // The policy needs the causes of a design with a baseline.
+        if !names_causes && plan.jobs.len() == 1 {
+            plan.jobs[0].explained = 0;
+        }
+        plan.jobs.sort_by_key(|job| job.expects);
         let checker = check::Checker {
             registry: self.registry,
             options,
@@ -289,7 +300,7 @@ impl<'a> Checker<'a> {
         cut.to_string()
     }
 
-    fn read(&self, draft: &Draft, fix: Option<&Repair>) -> Result<OwnCheck, CliError> {
+    fn read(&self, draft: &Draft, fix: Option<&Repair>) -> Result<Request, CliError> {
         let question = repaired(&draft.question, draft.fixes.iter().chain(fix));
         let text = question_file::print(&question, &draft.expected, self.registry)?;
         let file = fencepost_fixtures::yaml::from_str(&text).expect("a printed file can be read");

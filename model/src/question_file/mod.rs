@@ -23,13 +23,9 @@ use self::copies::{Version, is_outdated, repeats_a_bug};
 pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
-use crate::check::own::{Accepted, Expected, ExpectedVerdict};
+use crate::question::{Accepted, COST_NAMES, Expected, ExpectedVerdict};
 use crate::route::question_named;
 use crate::story::{Story, Timing, Written};
-
-/// The names of the harms that no property describes.
-pub(crate) const COST_NAMES: [&str; 5] =
-    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment"];
 
 const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -286,10 +282,9 @@ fn accepted(pair: &str, config: &ResolvedConfig, registry: &Registry) -> Result<
         let instance = &config.instance;
         instance.property_name(instance.properties()[instance.find_property(harm).map_err(unknown)?].id)
     };
-    Ok(causes::resolve(cause, config, registry)?
-        .into_iter()
-        .map(|cause| Accepted { harm: harm.to_owned(), cause })
-        .collect())
+    // A cause without a name goes by that of its property.
+    let causes = if cause == harm { vec![harm.to_owned()] } else { causes::resolve(cause, config, registry)? };
+    Ok(causes.into_iter().map(|cause| Accepted { harm: harm.to_owned(), cause }).collect())
 }
 
 pub(crate) fn property_advice(protocol: &str) -> String {

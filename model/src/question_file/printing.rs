@@ -12,8 +12,8 @@ use fencepost_registry::names::Name;
 use serde_json::{Value, json};
 
 use super::{BECAUSE, VERDICTS, VERSION, as_given, brings_a_bug_back};
-use crate::check::own::Expected;
 use crate::embedded::Starter;
+use crate::question::Expected;
 use crate::story::Story;
 
 type Pair = (String, String);
@@ -135,7 +135,7 @@ fn expectations(ResolvedConfig { instance, .. }: &ResolvedConfig, expected: &Exp
         let _ = writeln!(out, "  untested: [{}]", expected.untested.join(", "));
     }
     if !expected.accepted.is_empty() {
-        let pairs: Vec<_> = expected.accepted.iter().map(|one| format!("{} because {}", one.harm, one.cause)).collect();
+        let pairs: Vec<_> = expected.accepted.iter().map(ToString::to_string).collect();
         let _ = writeln!(out, "  accepted: [{}]", pairs.join(", "));
     }
     if let Some(states) = expected.states {

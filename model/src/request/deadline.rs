@@ -1,26 +1,18 @@
 //! Ends the read of a user's file at `--time-limit`. Opening or reading a pipe blocks until someone writes to it.
 
 use std::path::Path;
-use std::sync::{OnceLock, mpsc};
-use std::time::{Duration, Instant};
+use std::sync::mpsc;
+use std::time::Instant;
 
+use super::watchdog;
 use crate::error::CliError;
-
-static DEADLINE: OnceLock<Instant> = OnceLock::new();
-
-/// Starts the process's time limit.
-pub(crate) fn start(seconds: u64) {
-    if let Some(end) = Instant::now().checked_add(Duration::from_secs(seconds)) {
-        DEADLINE.get_or_init(|| end);
-    }
-}
 
 /// Calls `read` on `path`, and gives up at the time limit unless the path is a regular file.
 pub(crate) fn read_in_time<T: Send + 'static>(
     path: &Path,
     read: impl FnOnce(&Path) -> T + Send + 'static,
 ) -> Result<T, CliError> {
-    let Some(deadline) = DEADLINE.get() else { return Ok(read(path)) };
+    let Some(deadline) = watchdog::deadline() else { return Ok(read(path)) };
     if path.is_file() || !path.exists() {
         return Ok(read(path));
     }

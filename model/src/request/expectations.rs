@@ -6,18 +6,18 @@ use fencepost_registry::config::Question;
 use indexmap::IndexSet;
 
 use crate::cause::{Case, Diagnosis, Length};
-use crate::check::own::{Accepted, Expected, ExpectedVerdict, OwnCheck};
 use crate::compare::Causes;
 use crate::matrix::Matrix;
+use crate::question::{Accepted, Expected, ExpectedVerdict, Request};
 use crate::story::Story;
 use crate::terminal::warn;
 
-/// The limit of each search without `--state-limit`. Printing a file should not take as long as a large check.
-const MOST_STATES: u64 = 1_000_000;
+/// The limit of each search without `--state-limit`. Printing or hunting a file should not take as long as a large check.
+pub(super) const MOST_STATES: u64 = 1_000_000;
 
 /// A file keeps its expectations. A built-in configuration expects those violations of its row that have known causes.
 /// Also returns each of those properties with all causes that were found for it, even if the file cannot have them.
-pub(crate) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<Accepted>) {
+pub(crate) fn with_causes(check: &Request, registry: &Registry, limits: &Limits) -> (Expected, Vec<Accepted>) {
     let (instance, mut expected) = (check.config.instance.as_ref(), check.expected.clone());
     let pair = |index: usize, cause: String| Accepted {
         harm: instance.property_name(instance.properties()[index].id).to_owned(),

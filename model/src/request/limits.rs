@@ -1,17 +1,15 @@
-//! The resource flags of the commands that search, and the watchdog that enforces them on a stuck search.
+//! The resource flags of the commands that search.
 
-use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use clap::Args;
+use clap::{ArgMatches, Args};
 use fencepost_engine::limits::{Limits, resident_bytes};
 use fencepost_run::interruption_flag;
 
+use super::watchdog;
+
 pub(crate) const CUT_SHORT: u8 = 4;
 const MEMORY_MB: u64 = 4096;
-const WATCH_INTERVAL: Duration = Duration::from_millis(100);
-/// The watchdog treats a search as stuck if it still runs this many polling intervals after it reached a limit.
-const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
@@ -36,7 +34,9 @@ impl LimitArgs {
 
     /// Builds the limits. Ctrl-C also stops the searches.
     pub(crate) fn limits(&self) -> Limits {
-        Limits { interrupted: interruption_flag(), ..self.without_signals() }
+        let interrupted = interruption_flag();
+        watchdog::watch_signals(&interrupted);
+        Limits { interrupted, ..self.without_signals() }
     }
 
     /// The limits for a command that has nothing to save, so that a signal may end the process at once.
@@ -46,40 +46,23 @@ impl LimitArgs {
                 "the memory limit is not enforced, because this system does not report a process's memory",
             );
         }
+        self.of_flags()
+    }
+
+    /// The limits of the whole process, if its command has these flags.
+    pub(crate) fn of_process(flags: &ArgMatches) -> Option<Limits> {
+        let memory_limit = *flags.try_get_one("memory_limit").ok()??;
+        let time_limit = flags.try_get_one("time_limit").ok()?.copied();
+        Some(Self { time_limit, state_limit: None, memory_limit, start: Some(Instant::now()) }.of_flags())
+    }
+
+    fn of_flags(&self) -> Limits {
         Limits {
             interrupted: std::sync::Arc::default(),
             deadline: self.time_limit.and_then(|seconds| self.start?.checked_add(Duration::from_secs(seconds))),
             states: self.state_limit,
             memory_bytes: Some(self.memory_limit.saturating_mul(1_000_000)),
         }
-    }
-}
-
-/// Ends the process if a search ignores its limits. A search checks them between steps, and a step may never return.
-pub struct Watchdog {
-    _stop: mpsc::Sender<()>,
-}
-
-impl Watchdog {
-    /// Watches until it is dropped. `before_exit` receives the error message.
-    pub fn start(limits: &Limits, before_exit: impl FnOnce(&str) + Send + 'static) -> Self {
-        let (limits, (stop, stopped)) = (limits.clone(), mpsc::channel());
-        std::thread::spawn(move || {
-            let mut overdue = 0;
-            while stopped.recv_timeout(WATCH_INTERVAL) == Err(RecvTimeoutError::Timeout) {
-                let cut = limits.reached(0);
-                overdue = if cut.is_some() { overdue + 1 } else { 0 };
-                if overdue > GRACE_INTERVALS
-                    && let Some(cut) = cut
-                {
-                    let message = format!("cut short ({cut}), and the search did not stop; a step may be stuck");
-                    before_exit(&message);
-                    crate::terminal::warn(&message);
-                    std::process::exit(CUT_SHORT.into());
-                }
-            }
-        });
-        Self { _stop: stop }
     }
 }
 

@@ -1,10 +1,9 @@
-//! The flags that change a configuration, shared by `check`, `show`, `explore` and `simulate`.
+//! The flags that change a configuration, shared by `check`, `hunt`, `show`, `explore` and `simulate`.
 
 use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
-use fencepost_bugs::{Bug, Cost, PendingChange};
 use fencepost_engine::keys::text;
 use fencepost_engine::protocol::Walks;
 use fencepost_registry::Registry;
@@ -13,28 +12,30 @@ use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
 use super::question_files::{self, files_of, is_question_file};
 use super::wording;
 use crate::check::idle_bounds::{blocked_faults, without_effect};
-use crate::check::own::{Expected, OwnCheck};
 use crate::error::CliError;
+use crate::question::{Expected, FailOn, Request};
 use crate::question_file::ConfigFile;
 use crate::render::scenario::quoted;
 use crate::route::{question_named, with_meant_keys};
 use crate::story::{Story, Timing};
 use crate::terminal::warn;
 
+pub(super) const NEEDS_STORY: &str = "--timing needs a story, which is a question file with `steps`";
+
 #[derive(Debug, Default, Args)]
 pub(crate) struct Overrides {
     /// Change a bound; `check CONFIG --print-config` lists the keys
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
-    set: Vec<(String, String)>,
+    pub(crate) set: Vec<(String, String)>,
     /// Change one of the variant's rules, or a fix, as in KIP-279=undone
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
-    rule: Vec<(String, String)>,
+    pub(super) rule: Vec<(String, String)>,
     /// Check every property in every state, even after an event that it excludes, such as an unclean election
     #[arg(long)]
     unconditional: bool,
     /// Replace a story's `timing`
     #[arg(long, value_enum)]
-    timing: Option<Timing>,
+    pub(super) timing: Option<Timing>,
     /// Read the configuration from a YAML file, or from each one in a folder; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
     pub(crate) files: Vec<PathBuf>,
@@ -57,11 +58,6 @@ impl Overrides {
         !self.change_keys() && self.files.is_empty()
     }
 
-    /// The flags of a command that takes only files.
-    pub(crate) fn of_files(files: Vec<PathBuf>) -> Self {
-        Self { files, ..Self::default() }
-    }
-
     pub(crate) fn applied_to(&self, mut question: Question, walks: Option<Walks>) -> Question {
         question.bounds.extend_from_slice(&self.set);
         question.rules.extend_from_slice(&self.rule);
@@ -82,8 +78,7 @@ impl Overrides {
         names: &[&str],
         walks: Option<Walks>,
         registry: &Registry,
-    ) -> Result<Vec<OwnCheck>, CliError> {
-        refuse_unsafe_fixes(&self.rule)?;
+    ) -> Result<Vec<Request>, CliError> {
         let mut checks = Vec::new();
         for name in names {
             let given = self.applied_to(question_named(name, registry)?, walks);
@@ -91,18 +86,17 @@ impl Overrides {
             warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &config);
             warn_of_idle_rules(&self.rule, &question_named(name, registry)?, registry);
             let is_renamed = name.split(':').next() != Some(&config.question().base);
-            checks.push(OwnCheck {
-                expected: Expected::default(),
-                file: None,
-                title: None,
+            let mut request = Request {
                 asked: is_renamed.then(|| asked(name, &config, registry)),
                 design: wording::with_changes(name, self.changes()),
                 note: wording::meaning_of(name, registry),
-                story: None,
-                arguments: String::new(),
-                config,
-                given,
-            });
+                ..Request::new(given, config, Expected::default(), registry)
+            };
+            // The name of a bug asks whether the design still has that bug.
+            if !name.split(':').next().unwrap_or(name).contains('/') {
+                request.policy.fail_on = Some(FailOn::Any);
+            }
+            checks.push(request);
         }
         for path in &files_of(&self.files)? {
             let file = question_files::read(path)?;
@@ -115,7 +109,7 @@ impl Overrides {
         }
         for check in &mut checks {
             if self.timing.is_some() && check.story.is_none() {
-                return Err(CliError::Usage("--timing needs a story, which is a question file with `steps`"));
+                return Err(CliError::Usage(NEEDS_STORY));
             }
             let idle = without_effect(&check.config, &|key| check.changes(key));
             check.config.warnings.extend(idle);
@@ -129,7 +123,7 @@ impl Overrides {
         path: &Path,
         walks: Option<Walks>,
         registry: &Registry,
-    ) -> Result<OwnCheck, CliError> {
+    ) -> Result<Request, CliError> {
         let in_file = |error| CliError::in_file(path, error);
         let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
         let built = file.build(given.clone(), self.timing, registry);
@@ -138,8 +132,7 @@ impl Overrides {
         let asked = story.is_none().then(|| asked(&file.configuration, &config, registry));
         // Another command cannot read a pipe again, and takes no --walks.
         let can_repeat = story.is_some() || path.is_file() && walks.is_none();
-        Ok(OwnCheck {
-            expected,
+        Ok(Request {
             file: Some(path.to_owned()),
             title: file.title(),
             asked,
@@ -147,8 +140,7 @@ impl Overrides {
             note: wording::meaning_of(&file.configuration, registry),
             story,
             arguments: if can_repeat { self.after(&path.display().to_string()) } else { String::new() },
-            config,
-            given,
+            ..Request::new(given, config, expected, registry)
         })
     }
 
@@ -176,7 +168,7 @@ impl Overrides {
     }
 
     /// The story in the one question file, if it has one.
-    pub(crate) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Story)>, CliError> {
+    pub(crate) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(Request, Story)>, CliError> {
         if self.files.is_empty() || !given.is_empty() {
             return Ok(None);
         }
@@ -191,7 +183,7 @@ impl Overrides {
     }
 
     /// The one configuration that `given` and the flags describe, after its warnings.
-    fn only(&self, given: &str, registry: &Registry) -> Result<OwnCheck, CliError> {
+    fn only(&self, given: &str, registry: &Registry) -> Result<Request, CliError> {
         let names = Some(given).filter(|name| !name.is_empty());
         let Ok([check]) = <[_; 1]>::try_from(self.checks(names.as_slice(), None, registry)?) else {
             return Err(CliError::Usage("give exactly one configuration: a name, or --config FILE"));
@@ -212,28 +204,10 @@ impl Overrides {
             return Ok(name.clone());
         }
         match self.only(given, registry)? {
-            OwnCheck { story: None, config, .. } => Ok(config.instance.name().to_owned()),
+            Request { story: None, config, .. } => Ok(config.instance.name().to_owned()),
             _ => Err(CliError::Usage("this command cannot follow the `steps` of a story; use check, show or explore")),
         }
     }
-}
-
-/// A flag cannot apply a bug's fix if the rule that removes the bug adds a worse one. In a file, the name stands for that rule.
-pub(crate) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliError> {
-    let applied = rules.iter().filter(|(_, value)| value.eq_ignore_ascii_case("applied"));
-    // Kafka's own change is there to be reviewed.
-    let ours = applied.filter(|(name, _)| PendingChange::named(name).is_none());
-    for fix in ours.flat_map(|(name, _)| Bug::among(Bug::of_kafka(), name)) {
-        if let Some((key, value, harm)) =
-            fix.fixed_rules().find_map(|(key, value)| Some((key, value, Cost::forbidding(key, value)?)))
-        {
-            return Err(CliError::Invalid(format!(
-                "{} has no fix to apply. {harm}. To try that rule, use --rule {key}={value}",
-                fix.name
-            )));
-        }
-    }
-    Ok(())
 }
 
 /// Warns about each bound that a later one replaces with another value.

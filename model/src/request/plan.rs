@@ -2,17 +2,17 @@
 
 use fencepost_engine::program;
 use fencepost_engine::protocol::Walks;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::Question;
 use fencepost_registry::{Registry, matches};
 use indexmap::IndexSet;
 
-use super::overrides::{Overrides, refuse_unsafe_fixes};
+use super::overrides::Overrides;
 use super::selection::{mention_others, modelled};
 use crate::check::CheckError;
-use crate::check::own::OwnCheck;
 use crate::check::plan::Plan;
 use crate::error::CliError;
-use crate::route::{Comparison, NamedBug, Proposal, baseline_of, bugs_named};
+use crate::question::Request;
+use crate::route::{Comparison, NamedBug, Proposal, bugs_named};
 
 const NEEDS_NAME: &str =
     "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
@@ -25,8 +25,8 @@ enum Purpose {
     QuestionFile,
 }
 
-/// The question that `check` is asked. It has no output flag, so every format prints a part of the same result.
-pub(crate) struct Request<'a> {
+/// The arguments of `check` that say what it is asked. It has no output flag, so every format prints a part of the same result.
+pub(crate) struct Asked<'a> {
     pub(crate) arguments: &'a [String],
     pub(crate) overrides: &'a Overrides,
     pub(crate) walks: Option<Walks>,
@@ -47,7 +47,7 @@ struct Sorted {
     assumptions: IndexSet<String>,
 }
 
-impl Request<'_> {
+impl Asked<'_> {
     pub(crate) fn plan(&self) -> Result<Plan, CliError> {
         let Sorted { globs, names, comparisons, mut assumptions } = self.sorted(Purpose::Check)?;
         let registry = self.registry;
@@ -61,8 +61,7 @@ impl Request<'_> {
             plan.add_rows(&globs, self.all, registry)?;
         }
         for question in questions {
-            let baseline = baseline(&question, registry);
-            plan.add_question(question, baseline);
+            plan.add_question(question, registry);
         }
         for comparison in comparisons {
             plan.add_comparison(comparison, registry);
@@ -75,7 +74,7 @@ impl Request<'_> {
     }
 
     /// The one question that `--print-config` prints.
-    pub(crate) fn only_question(&self) -> Result<OwnCheck, CliError> {
+    pub(crate) fn only_question(&self) -> Result<Request, CliError> {
         let mut questions = self.questions(&self.sorted(Purpose::QuestionFile)?.names)?;
         if questions.len() > 1 {
             return Err(CliError::Usage("--print-config takes one configuration"));
@@ -92,7 +91,7 @@ impl Request<'_> {
     }
 
     /// The questions of these names, and of the files.
-    fn questions(&self, names: &[String]) -> Result<Vec<OwnCheck>, CliError> {
+    fn questions(&self, names: &[String]) -> Result<Vec<Request>, CliError> {
         let names: Vec<_> = names.iter().map(String::as_str).collect();
         self.overrides.checks(&names, self.walks, self.registry).map_err(|error| match error {
             CliError::Unknown(unknown) => CheckError::from(unknown).into(),
@@ -120,7 +119,6 @@ impl Request<'_> {
         if is_file || !is_past && name != argument {
             mention_others(name, bugs.drain(1..).map(|bug| bug.known), "check");
         }
-        refuse_unsafe_fixes(&changes.rules)?;
         // The designs that a KIP rejected also belong to its ticket and its pull request.
         let of_bugs = bugs.iter().filter_map(NamedBug::past).flat_map(|bug| &bug.names).map(|name| &**name);
         let mut kips = [name].into_iter().chain(of_bugs.filter(|_| self.alternatives)).filter(|_| !is_file);
@@ -183,13 +181,4 @@ impl Request<'_> {
         }
         Ok(())
     }
-}
-
-/// The baseline of a question with a rule, within the same bounds. It keeps the settings if the bounds need them.
-fn baseline(OwnCheck { given, config, story, .. }: &OwnCheck, registry: &Registry) -> Option<ResolvedConfig> {
-    let without = (!config.changed_rules.is_empty()).then(|| baseline_of(given, config))?;
-    let questions = [without.clone(), Question { bounds: given.bounds.clone(), ..without }].into_iter();
-    let mut questions =
-        questions.map(|question| story.as_ref().map(|story| story.in_bounds(&question)).unwrap_or(question));
-    questions.find_map(|question| registry.configure(&question).ok())
 }

@@ -11,10 +11,10 @@ use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
 use super::selection::{self, Search, Selection};
 use crate::cause::{Diagnosis, harm_rank};
-use crate::check::own::OwnCheck;
 use crate::error::CliError;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::own::PlainRun;
+use crate::question;
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
 use crate::story::{Story, StoryResult};
@@ -93,7 +93,7 @@ impl Scenario {
     }
 
     pub(crate) fn of_story(
-        check: &OwnCheck,
+        check: &question::Request,
         story: &Story,
         violates: Option<&str>,
         search: &Search,

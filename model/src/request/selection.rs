@@ -16,8 +16,9 @@ use fencepost_fixtures::{Document, corpus};
 use fencepost_registry::{ModelInstance, Registry, UnknownName};
 
 use super::deadline::read_in_time;
-use super::limits::{LimitArgs, Watchdog};
+use super::limits::LimitArgs;
 use super::overrides::Overrides;
+use super::watchdog::Searching;
 use crate::check::length;
 use crate::check::progress::Periodic;
 use crate::check::scope::{Standing, Unviolated};
@@ -253,7 +254,7 @@ pub(crate) fn without_stored_results(registry: &Registry) -> Vec<Arc<dyn ModelIn
 pub(crate) struct Search {
     pub(crate) limits: Limits,
     pub(crate) progress: Periodic,
-    _watchdog: Watchdog,
+    _stage: Searching,
 }
 
 impl Search {
@@ -263,7 +264,7 @@ impl Search {
 
     /// For one of several searches that share a time limit.
     pub(crate) fn within(limits: Limits) -> Self {
-        Self { _watchdog: Watchdog::start(&limits, |_| {}), limits, progress: Periodic::since(Instant::now()) }
+        Self { _stage: Searching::start(), limits, progress: Periodic::since(Instant::now()) }
     }
 
     /// Searches the configuration, or takes its random walks. With the index of a property, the search checks only that

@@ -124,14 +124,6 @@ pub(crate) fn release_of(instance: &dyn ModelInstance) -> Option<KafkaRelease> {
         .or_else(|| (variant_of_release(instance.model(), &latest.to_string()) == Some(name.variant)).then_some(latest))
 }
 
-/// The baseline of a question: its design without the user's rules, mutant and Kafka settings. `config` has its keys.
-pub(crate) fn baseline_of(question: &Question, config: &ResolvedConfig) -> Question {
-    let mut bounds = question.bounds.clone();
-    bounds.retain(|(name, _)| !config.bounds.iter().any(|key| key.has_kafka_name(name)));
-    let base = Name { mutant: None, ..question.parts() }.to_string();
-    Question { base, bounds, rules: Vec::new(), ..question.clone() }
-}
-
 /// A design without changes, as in "Kafka 4.4.0" or "the fixed variant".
 pub(crate) fn design_in_words(config: &ResolvedConfig) -> String {
     let variant = config.question().parts().variant;

@@ -1,11 +1,13 @@
 //! The nouns that reports use for bounds, such as "elections". Each counts some keys, and leads a user back to them.
 
+use fencepost_bugs::names::is_id;
 use fencepost_engine::events::Observed;
 use fencepost_engine::keys::{ANY_NAME, About, text};
 use fencepost_engine::nouns::Noun;
 use fencepost_engine::program;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::shipped::Shipped;
 use strum::VariantArray;
 
 /// The keys of the faults that a reader most likely takes for granted, in that order.
@@ -86,7 +88,7 @@ pub(crate) fn not_tried(seen: &Observed) -> Vec<&'static str> {
     absent.iter().map(|fault| fault.words).collect()
 }
 
-/// Replaces the error about an unknown bound, if its name is a word for some keys.
+/// Replaces the error about an unknown bound, if its name is a word for some keys, and that about a mutant's ticket.
 pub(crate) fn with_meant_keys(error: QuestionError, question: &Question, registry: &Registry) -> QuestionError {
     let advice = || {
         let config = registry.configure(&Question { base: question.base.clone(), ..Question::default() }).ok()?;
@@ -104,7 +106,23 @@ pub(crate) fn with_meant_keys(error: QuestionError, question: &Question, registr
         let listing = format!("`{} check {} --print-config` lists the keys", program(), question.base);
         Some(QuestionError::Invalid(format!("there is no bound `{name}`; {answer}{meanings}\n{listing}")))
     };
-    advice().unwrap_or(error)
+    advice().or_else(|| mutant_advice(&error, question)).unwrap_or(error)
+}
+
+/// For an unknown rule that is the ticket of a planted bug.
+fn mutant_advice(error: &QuestionError, question: &Question) -> Option<QuestionError> {
+    let name = question.parts();
+    let mutants = (Shipped::named(name.protocol)?.mutants)();
+    let is_unknown = |key: &str| is_id(key) && error.to_string().contains(&format!("no rule `{key}`"));
+    let (ticket, _) = question.rules.iter().find(|(key, _)| is_unknown(key))?;
+    let mentions = |summary: &str| {
+        summary.split(|c: char| !c.is_alphanumeric() && c != '-').any(|word| word.eq_ignore_ascii_case(ticket))
+    };
+    let (mutant, _) = mutants.iter().find(|(_, summary)| mentions(summary))?;
+    Some(QuestionError::Invalid(format!(
+        "there is no rule `{ticket}`, but a mutant plants that bug. Name the design {}/{}+{mutant}",
+        name.protocol, name.variant
+    )))
 }
 
 /// The keys of the noun, or else of the faults or the descriptions that have these words.

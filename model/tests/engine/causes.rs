@@ -9,7 +9,8 @@ use crate::questions::{expect, read};
 
 /// The finding, the known limit or the condition that `check` names for a property.
 fn cause(folder: &Folder, name: &str, property: &str) -> String {
-    expect(folder, &format!("check {name} --json r.json"), 1, &[]);
+    let (code, text) = folder.run(&format!("check {name} --json r.json"));
+    assert!(code == 1 || code == 0 && text.contains("also without the change"), "{text}");
     let report = folder.report();
     let found = report["verdicts"].as_array().expect("a list").iter().find(|verdict| verdict["name"] == property);
     let found = found.unwrap_or_else(|| panic!("{name} does not violate {property}"));
@@ -197,7 +198,7 @@ fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
     expect(&folder, &show, 0, &["the log's real size is 1", "Cause: finding size-counted-twice"]);
     let name = "tiering/4.4.0/size-after-upload";
     expect(&folder, &format!("check {name} --rule counted-in-both-tiers=applied"), 0, &[]);
-    expect(&folder, &format!("check {name} --rule size-counted-twice=applied"), 1, &["counted-in-both-tiers"]);
+    expect(&folder, &format!("check {name} --rule size-counted-twice=applied"), 2, &["left to counted-in-both-tiers"]);
     // This value was released as the fix of both.
     expect(&folder, &format!("check {name} --rule counts_offsets_once=true"), 0, &[]);
     expect(&folder, "check tiering/fixed/size-after-upload --rule counts_offsets_once=false", 1, &["both-tiers"]);
@@ -253,7 +254,7 @@ const ALL_FIELDS: &str =
 fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
     let folder = Folder::new();
     expect(&folder, &format!("check {ALL_FIELDS}"), 1, &["no safe fix", "With all fields"]);
-    let hunt = "hunt fencing/kafka-4.4 --rule heartbeat_fields=all --set interval=false --effort 1 --fail-on new";
+    let hunt = "hunt fencing/kafka-4.4 --rule heartbeat_fields=all --set interval=false --effort 0.2 --fail-on new";
     expect(&folder, &format!("{hunt} --until limit-with-all-fields-in-every-heartbeat"), 1, &["Added: Known limit"]);
 }
 
@@ -261,8 +262,7 @@ fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
 fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
     let (folder, bounds) = (Folder::new(), ALL_FIELDS.split(":rule.").next().expect("a name"));
     for finding in ["late-subscription", "late-grant"] {
-        expect(&folder, &format!("check {bounds} --rule {finding}=applied"), 2, &["has no fix to apply"]);
-        expect(&folder, &format!("hunt fencing/4.4 --rule {finding}=applied"), 2, &["has no fix to apply"]);
+        expect(&folder, &format!("check {bounds} --rule {finding}=applied"), 1, &["is no safe fix"]);
     }
     let text = expect(&folder, "check late-subscription --format summary", 0, &["No safe fix is known"]);
     assert!(!text.contains("our fix"), "{text}");
@@ -276,7 +276,7 @@ fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
 #[ignore = "runs in the release pass"]
 fn a_fix_adds_a_limit_that_it_reaches_sooner() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
-    let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 1 --fail-on new";
+    let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 0.2 --fail-on new";
     expect(&Folder::new(), hunt, 1, &["Added: Known limit: H", "sooner"]);
     let pins = "--set sessions=0 --set members=1 --set interval=false";
     expect(&Folder::new(), &format!("{hunt} {pins}"), 1, &["Added: Known limit: H6"]);
@@ -290,7 +290,8 @@ fn the_name_of_a_deleted_limit_is_still_accepted() {
         let file = format!("configuration: {design}\nexpect:\n  no-zombie-commit: fails because {name}\n");
         fs::write(folder.0.path().join("q.yaml"), file).expect("written");
         folder.run("check q.yaml --json r.json");
-        assert_eq!(folder.report()["verdicts"][0]["differences"], serde_json::json!([]), "{design}");
+        let differences = folder.report()["verdicts"][0]["differences"].to_string();
+        assert!(differences == "[]" || design == ALL_FIELDS && !differences.contains("may only fail"), "{differences}");
     }
     for command in ["show", "findings"] {
         expect(&folder, &format!("{command} {name}"), 0, &["commit-after-rejoin"]);

@@ -62,8 +62,9 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
 #[test]
 fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
     let folder = Folder::new();
-    let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}");
-    let text = words(&expect(&folder, &hunt, 0, &[]));
+    let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}").replace("effort 1", "effort 0.3");
+    let text = words(&expect(&folder, &hunt, 1, &["FAIL  Added: on a cluster"]));
+    assert!(!text.contains("Warning"), "{text}");
     let skipped = folder.report()["coverage"]["costs_not_compared"].as_array().expect("a list").len();
     assert!(skipped > 1 && text.contains(&format!("equal events in {skipped} larger configurations")), "{text}");
     assert!(read(&folder, "j").contains("Too large to compare equal events"));

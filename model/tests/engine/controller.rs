@@ -15,7 +15,12 @@ fn a_rule_removes_only_its_own_finding() {
     };
     assert_eq!(findings("--rule elr_drains=true"), ["minimum-change-strands-partition"]);
     assert_eq!(findings("--rule clearing_keeps_one_eligible=true"), ["elr-off-strands-partition"]);
-    expect(&folder, &format!("{check} --rule elr_drains=true --rule clearing_keeps_one_eligible=true"), 0, &[]);
+    expect(
+        &folder,
+        &format!("{check} --rule elr_drains=true --rule clearing_keeps_one_eligible=true"),
+        1,
+        &["No violation"],
+    );
 }
 
 /// Each of these needs three kinds of events, and remains when all other findings are fixed.
@@ -51,7 +56,7 @@ fn a_finding_is_named_by_the_fix_that_works_in_the_given_bounds() {
     let check = format!("{check} --set reassignments=1 --set fences=1 --set deletions=1");
     expect(&folder, &check, 1, &["finding deleted-records-proposed"]);
     let check = format!("{check} --rule deletion_waits_for_proposed=true");
-    expect(&folder, &check, 1, &["finding deleted-records-rejoin"]);
+    expect(&folder, &check, 0, &["left to deleted-records-rejoin"]);
 }
 
 /// A reassignment without a leader makes Kafka store -1 as the last known leader, and only ELR clears that again.
@@ -60,7 +65,12 @@ fn the_rules_for_switches_elect_a_leader_after_elr_was_switched_on_twice() {
     let bounds = "brokers=2:replicas=2:elr=false:down=A,B:switches=3:crashes=1:reassignments=1:resizes=true";
     let rules = ["elr_drains", "last_member_is_remembered", "election_completes_reassignment", "removed_leaves_elr"];
     let rules = rules.map(|rule| format!(":rule.{rule}=true")).concat();
-    expect(&Folder::new(), &format!("check controller/fixed/general:{bounds}{rules}"), 0, &[]);
+    expect(
+        &Folder::new(),
+        &format!("check controller/fixed/general:{bounds}{rules}"),
+        1,
+        &["No violation", "is no safe fix"],
+    );
 }
 
 #[test]
@@ -114,7 +124,12 @@ fn a_loss_is_excused_once_the_minimum_is_one_and_every_replica_has_had_a_fault()
     {
         assert_eq!(expect(&folder, &format!("{check}:{bounds}"), 0, &[]).contains(excused), is_excused, "{bounds}");
     }
-    expect(&folder, &format!("{check}:reassignments=1:resizes=true:rule.removed_leaves_elr=true"), 0, &[excused]);
+    expect(
+        &folder,
+        &format!("{check}:reassignments=1:resizes=true:rule.removed_leaves_elr=true"),
+        1,
+        &[excused, "No violation"],
+    );
 }
 
 #[test]

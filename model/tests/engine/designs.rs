@@ -41,7 +41,7 @@ fn a_hunt_does_not_ask_for_kafkas_name_of_a_key_that_the_file_already_uses() {
 #[test]
 fn a_cause_that_the_file_expects_is_not_new() {
     let question = "configuration: fencing/kafka-4.4/starter-2\nrules: {KIP-1251: undone}\n";
-    for (expected, code) in [("", 1), ("expect: {S4: fails because KIP-1251}", 0), ("expect: {S4: fails}", 0)] {
+    for (expected, code) in [("", 1), ("expect: {S4: fails because KIP-1251}", 0), ("expect: {S4: fails}", 1)] {
         let folder = with_files(&[("q.yaml", &format!("{question}{expected}"))]);
         let text = expect(&folder, &format!("hunt q.yaml {HUNT} --until rule-commit_check"), code, &[]);
         assert_eq!(text.contains("Expected by the file"), code == 0, "{text}");

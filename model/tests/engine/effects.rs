@@ -27,7 +27,7 @@ fn a_rule_must_change_the_successors_of_a_reached_state() {
 #[test]
 fn a_rule_takes_effect_if_it_changes_the_result_of_a_property() {
     let file = "configuration: fencing/4.4/general:commits=1:outside=1\nrules: {KIP-1251: undone}\n";
-    check(&format!("{file}expect: {{owner-commit-accepted: fails}}"), "", 0, &[]);
+    check(&format!("{file}expect: {{owner-commit-accepted: fails because KIP-1251}}"), "", 0, &[]);
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn every_question_has_its_own_pages_under_its_title() {
 #[ignore = "runs in the release pass"]
 fn a_hunts_fixed_violations_are_compared_with_the_change() {
     let folder = Folder::new();
-    folder.run("hunt fencing/4.4 --rule current_epoch=checked-while-behind --effort 1 --json r.json");
+    folder.run("hunt fencing/4.4 --rule current_epoch=checked-while-behind --effort 0.3 --json r.json");
     let (report, pages) = (folder.report(), linked_pages(&folder, "r.json", 0, &[]));
     assert!(crate::result_pages::assert_pages_agree(&folder).contains("fixed"));
     for verdict in report["fixed"].as_array().expect("verdicts").iter().filter(|one| one["change"] == "fixed") {

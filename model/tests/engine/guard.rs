@@ -154,9 +154,9 @@ fn an_expected_cause_does_not_hide_another() {
     let planted = printed.replace("tiering/kafka-4.4", "tiering/kafka-4.4+bootstrap-skips-epochs");
     write(&folder, &planted);
     expect(&folder, "check --config q.yaml", 1, &["may only fail"]);
-    // Plain `fails` accepts any cause, and `--print-config` adds them.
+    // Plain `fails` accepts any cause that the change does not add, and `--print-config` names them.
     write(&folder, &planted.replace(" because ", " # "));
-    expect(&folder, "check --config q.yaml", 0, &[]);
+    expect(&folder, "check --config q.yaml", 1, &["a longer violation that the change adds"]);
     write(&folder, &printed.replace(" because ", " # "));
     expect(&folder, "check --config q.yaml --print-config", 0, &[known]);
 }

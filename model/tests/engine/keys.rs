@@ -93,10 +93,15 @@ fn checking_ownership_while_revoking_is_not_enough_but_while_behind_is() {
 fn full_heartbeats_repair_a_late_heartbeat_but_a_repeated_revocation_does_not() {
     let folder = Folder::new();
     let subscriptions = "check fencing/kafka-4.4/general:members=1:other_partitions=1:give_ups=1:subscriptions=2";
-    expect(&folder, &format!("{subscriptions} --rule revocation_sent=until-revoked"), 1, &["group-converges"]);
+    expect(
+        &folder,
+        &format!("{subscriptions} --rule revocation_sent=until-revoked"),
+        0,
+        &["1 left to late-subscription"],
+    );
     for check in [subscriptions, "check fencing/kafka-4.4/late-subscription", "check fencing/kafka-4.4/one-lost-answer"]
     {
-        expect(&folder, &format!("{check} --rule heartbeat_fields=all"), 0, &["No violation", "group-converges"]);
+        expect(&folder, &format!("{check} --rule heartbeat_fields=all"), 1, &["No violation", "group-converges"]);
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod assessments;
 mod pinned_hunts;
+mod policy;
 mod reviews;
 
 use std::fs;

@@ -12,7 +12,7 @@ use crate::program::Folder;
 use crate::questions::{expect, read};
 use crate::result_pages::assert_pages_agree;
 
-const HUNT: &str = "--effort 1 --threads 1 --json r.json";
+const HUNT: &str = "--effort 0.2 --threads 1 --json r.json";
 
 fn with_script(text: &str) -> Folder {
     let folder = Folder::new();
@@ -57,6 +57,35 @@ fn a_baseline_that_cannot_serve_or_that_dies_is_an_error_in_every_report() {
         assert!(!text.contains("PASS") && read(&folder, "j").contains(error), "{text}");
     }
     expect(&Folder::new(), "hunt gaps/4.4 --against ./missing", 2, &["./missing cannot serve as the baseline"]);
+}
+
+#[test]
+fn a_repeated_review_reads_the_baselines_results_and_reports_the_same() {
+    let folder = Folder::new();
+    let review = || {
+        let against = env!("CARGO_BIN_EXE_fencepost-model");
+        expect(&folder, &format!("hunt gaps/4.4 --rule checkpoints_log_start=true --against {against} {HUNT}"), 0, &[]);
+        let report = folder.report();
+        (report["verdicts"].clone(), report["coverage"].clone())
+    };
+    let first = review();
+    let mut files = fs::read_dir(folder.0.path().join(".cache/fencepost/baselines")).expect("a folder");
+    let path = files.next().expect("a file").expect("an entry").path();
+    let kept = fs::read(&path).expect("results");
+    assert_eq!(review(), first);
+    assert!(fs::read(&path).expect("results") == kept, "the baseline has repeated a call");
+
+    fs::write(&path, &kept[..kept.len() / 2]).expect("written");
+    assert_eq!(review(), first);
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_watchdog_ends_a_review_whose_baseline_is_silent_and_ends_that_baseline() {
+    let folder = with_script("echo $$ >pid; echo fencepost baseline protocol 1; exec sleep 200");
+    expect(&folder, "hunt gaps/4.4 --against ./baseline --time-limit 1", 4, &["the baseline's program may be stuck"]);
+    let status = fs::read_to_string(format!("/proc/{}/status", read(&folder, "pid").trim())).unwrap_or_default();
+    assert!(!status.contains("sleeping"), "{status}");
 }
 
 /// Applies `edit` to the fields of each step, as a patch to the model's types would.

@@ -23,6 +23,7 @@ impl Folder {
         let path = format!("{}:{}", programs.display(), std::env::var("PATH").expect("a PATH"));
         let mut command = Command::new("sh");
         command.arg("-c").arg(format!("exec {line}")).env("PATH", path).current_dir(self.0.path());
+        command.env("XDG_CACHE_HOME", self.0.path().join(".cache"));
         command
     }
 

@@ -123,12 +123,9 @@ fn the_commit_check_that_requires_ownership_still_accepts_a_repeated_static_join
         expect(&folder, &format!("check {owned}"), 0, &[]);
         // The name must keep the user's value, because traces and other machines rebuild the question from it.
         let rejected = format!("{owned}:rule.static_rejoin=rejected");
-        expect(
-            &folder,
-            &format!("check {owned} --rule static_rejoin=rejected"),
-            1,
-            &[&rejected, "fenced-client-rejoins"],
-        );
+        let (_, text) = folder.run(&format!("check {owned} --rule static_rejoin=rejected --json r.json"));
+        assert!(text.contains("fenced-client-rejoins (L5) fails"), "{text}");
+        assert_eq!(folder.report()["verdicts"][0]["configuration"], rejected);
     }
 }
 

@@ -14,8 +14,11 @@ fn both_models_lose_a_record_only_with_a_resend_and_without_the_rule() {
         let report = folder.report();
         let verdicts = report["verdicts"].as_array().expect("a list");
         assert!(verdicts.iter().any(|verdict| verdict["finding"] == "resent-proposal"), "{report}");
-        expect(&folder, &format!("check {name} --set resends=0"), 0, &[]);
-        expect(&folder, &format!("check {name} --rule rejection_raises_epoch=true"), 0, &[]);
+        // The rules have losses of their own, so a check can fail without a violation.
+        for flag in ["--set resends=0", "--rule rejection_raises_epoch=true"] {
+            let (_, text) = folder.run(&format!("check {name} {flag}"));
+            assert!(text.contains("No violation in all"), "{text}");
+        }
     }
 }
 

@@ -34,7 +34,7 @@ fn an_undone_fix_is_named_by_every_output() {
 #[test]
 fn an_undone_fix_that_the_steps_do_not_need_leaves_them_their_cause() {
     let (folder, bounds) = (Folder::new(), "members=1:other_partitions=1:give_ups=1:rebalances=1:subscriptions=2");
-    expect(&folder, &format!("check fencing/4.4/general:{bounds}:rule.KAFKA-19233=undone --json r.json"), 1, &[]);
+    expect(&folder, &format!("check fencing/4.4/general:{bounds}:rule.KAFKA-19233=undone --json r.json"), 0, &[]);
     assert_eq!(verdict(&folder, |one| one["name"] == "group-converges")["finding"], "late-subscription");
 }
 
@@ -198,7 +198,7 @@ fn a_hunt_fails_for_a_loss_that_the_settings_of_an_unconditional_file_permit() {
         let folder = with_file("q.yaml", &format!("{file} {is_unconditional}\n"));
         let text =
             expect(&folder, "hunt q.yaml --effort 1 --threads 1 --fail-on new", 1, &["Permitted by the settings"]);
-        assert_eq!(text.contains("The file is unconditional"), is_unconditional, "{text}");
+        assert_eq!(text.contains("The question is unconditional"), is_unconditional, "{text}");
     }
 }
 

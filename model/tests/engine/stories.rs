@@ -333,7 +333,7 @@ fn a_printed_story_names_the_causes_of_its_failures() {
 fn a_fail_over_ends_no_other_wait() {
     let steps = "[produce A, hold A B, produce A, crash A, produce B, release, start A, elect A, metadata C]";
     let folder = with_file(&format!("configuration: replication/2.0.1\nrules: {{KIP-207: applied}}\nsteps: {steps}\n"));
-    let text = expect(&folder, "check s.yaml", 1, &["isr-has-committed", "stuck at step 5", "step 8"]);
+    let text = expect(&folder, "check s.yaml", 0, &["isr-has-committed", "stuck at step 5", "step 8"]);
     assert!(!text.contains("step 9"), "{text}");
 }
 

@@ -26,7 +26,7 @@ fn harms_along(baseline: &str, changed: &str, path: &str) -> Vec<Harmful> {
 /// If a path is missing or stale, the test searches the cost's bounds, and prints the line to store.
 #[test]
 fn each_cost_has_its_harm_on_a_stored_path_or_in_its_bounds() {
-    let mut unused: Vec<_> = rows(include_str!("paths.txt")).collect();
+    let mut unused: Vec<_> = rows(include_str!("../../data/hunt/cost-paths.txt")).collect();
     let mut problems = Vec::new();
     for cost in Cost::all() {
         let (Some(bounds), Some(harm)) = (&cost.bounds, &cost.harm) else { continue };
@@ -43,13 +43,14 @@ fn each_cost_has_its_harm_on_a_stored_path_or_in_its_bounds() {
             // No path shows that the baseline keeps a property in every state, so such a harm can need this search.
             let is_replayed = harms_along(&baseline, &changed, &found.path.to_string()).iter().any(is_listed);
             if is_replayed || found.avoided != Avoided::InTheBounds {
-                problems.push(format!("add to paths.txt: {changed} {}", found.path));
+                problems.push(format!("add to model/data/hunt/cost-paths.txt: {changed} {}", found.path));
             }
         } else {
             problems.push(format!("{changed} lacks the harm `{harm}`"));
         }
     }
-    problems.extend(unused.iter().map(|[name, path]| format!("remove from paths.txt: {name} {path}")));
+    problems
+        .extend(unused.iter().map(|[name, path]| format!("remove from model/data/hunt/cost-paths.txt: {name} {path}")));
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 

@@ -13,6 +13,7 @@ use fencepost_distributed::settle::Explored;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::comparison::{Graph, Scope};
 use fencepost_engine::condition::ConditionScope;
+use fencepost_engine::effort;
 use fencepost_engine::events::Observed;
 use fencepost_engine::fair::{self, Runs, Stall};
 use fencepost_engine::flags::{PropertyFlags, ones};
@@ -35,7 +36,7 @@ use serde::de::DeserializeOwned;
 use timely::worker::Worker;
 
 use super::program::Program;
-use super::wire::{Keys, Method, Steps};
+use super::wire::{Keys, Method, Steps, digest};
 use crate::config::{Question, QuestionError, ResolvedConfig};
 use crate::traces::Exporter;
 use crate::{Claims, Describe, Found, ModelInstance, Paths, Property, Query, Sampling, Search, Stories, Until};
@@ -49,6 +50,26 @@ pub struct Unpatched {
     keys: Arc<Keys>,
     /// For each of the baseline's properties, and then each of its conditions, the twin's index.
     places: Vec<Option<usize>>,
+}
+
+/// A graph that the baseline has built, and that is still in its program.
+pub struct Digested<'a> {
+    instance: &'a Unpatched,
+    scope: &'a Scope<'a>,
+    digest: u128,
+}
+
+impl Digested<'_> {
+    #[must_use]
+    pub fn is_equal_to(&self, graph: &Graph) -> bool {
+        self.digest == digest(&graph.to_bytes())
+    }
+
+    /// The digest has paid for the graph, so this counts no work.
+    pub fn fetch(&self) -> Result<Graph, StopReason> {
+        let method = Method::DigestedGraph(self.scope.timing, self.instance.steps_of(self.scope));
+        effort::uncounted(|| self.instance.get_graph(method, self.scope.limits))
+    }
 }
 
 /// A path of the baseline as a script.
@@ -122,6 +143,33 @@ impl Unpatched {
     /// For a result with static names. Its bytes then stay until the process ends.
     fn get_static<T: Deserialize<'static>>(&self, method: Method) -> T {
         self.program.decoded(self.program.call(self.twin.question(), method, &Limits::default()).leak())
+    }
+
+    /// Has the baseline build its graph, without fetching it. `None` if a digest cannot show that two graphs are equal.
+    #[must_use]
+    pub fn digested<'a>(&'a self, scope: &'a Scope<'a>) -> Option<Result<Digested<'a>, StopReason>> {
+        let has_same_properties = self.places.iter().enumerate().all(|(index, place)| *place == Some(index));
+        if !self.program.has_digests || !has_same_properties {
+            return None;
+        }
+        let digest: Result<u128, _> = self.get_within(Method::Digest(scope.timing, self.steps_of(scope)), scope.limits);
+        Some(digest.map(|digest| Digested { instance: self, scope, digest }))
+    }
+
+    fn get_graph(&self, method: Method, limits: &Limits) -> Result<Graph, StopReason> {
+        let bytes = self.program.call(self.twin.question(), method, limits);
+        let (cut, graph) =
+            postcard::take_from_bytes::<Option<StopReason>>(&bytes).unwrap_or_else(|_| self.program.garbled());
+        if let Some(cut) = cut {
+            return Err(cut);
+        }
+        let mut graph = Graph::from_bytes(graph).unwrap_or_else(|| self.program.garbled());
+        graph.renumber_properties(&self.places);
+        Ok(graph)
+    }
+
+    fn steps_of(&self, scope: &Scope<'_>) -> Option<Steps> {
+        scope.along.map(|script| self.steps(script))
     }
 
     fn steps(&self, script: &Script) -> Steps {
@@ -212,16 +260,7 @@ impl Search for Unpatched {
     }
 
     fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {
-        let method = Method::Graph(scope.timing, scope.along.map(|script| self.steps(script)));
-        let bytes = self.program.call(self.twin.question(), method, scope.limits);
-        let (cut, graph) =
-            postcard::take_from_bytes::<Option<StopReason>>(&bytes).unwrap_or_else(|_| self.program.garbled());
-        if let Some(cut) = cut {
-            return Err(cut);
-        }
-        let mut graph = Graph::from_bytes(graph).unwrap_or_else(|| self.program.garbled());
-        graph.renumber_properties(&self.places);
-        Ok(graph)
+        self.get_graph(Method::Graph(scope.timing, self.steps_of(scope)), scope.limits)
     }
 
     fn count(&self, _: Order, _: usize, _: &Limits, _: &dyn Observer) -> Counted {

@@ -7,15 +7,20 @@
 //! | module | subject |
 //! |---|---|
 //! | `wire` | the calls between the two programs |
-//! | `program` | the baseline's processes |
+//! | `program` | the baseline, which responds to those calls |
+//! | `process` | one of its processes |
+//! | `kept` | its results from earlier reviews |
 //! | `instance` | one of its configurations |
 //! | `serving` | this program in that role |
 
 mod instance;
+mod kept;
+mod process;
 mod program;
 mod serving;
 mod wire;
 
-pub use self::instance::Unpatched;
-pub use self::program::{Program, SERVING_FLAG};
+pub use self::instance::{Digested, Unpatched};
+pub use self::process::{SERVING_FLAG, end_processes_and_exit, has_processes, largest_process_bytes};
+pub use self::program::Program;
 pub use self::serving::{Tracer, serve};

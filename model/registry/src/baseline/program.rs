@@ -1,10 +1,9 @@
-//! The processes of a baseline. Each thread that calls it has one to itself for that time.
+//! A baseline and its calls. Each thread that calls it has one of its processes to itself for that time.
 
-use std::io::{self, BufRead, BufReader, BufWriter, Read, Write};
 use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError, mpsc};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::thread::{self, ThreadId};
 use std::time::{Duration, Instant};
 
 use fencepost_engine::effort;
@@ -13,52 +12,43 @@ use fencepost_fixtures::program::printable;
 use serde::Deserialize;
 
 use super::instance::Unpatched;
-use super::wire::{Call, GREETING, Keys, Method, Outcome, encoded, read_frame, write_frame};
+use super::kept::Kept;
+use super::process::Process;
+use super::wire::{Call, Keys, Method, Outcome, encoded};
 use crate::config::{Question, QuestionError, ResolvedConfig};
 use crate::tables::{Cache, cached};
-
-/// The flag of `hunt` that makes a program serve as a baseline.
-pub const SERVING_FLAG: &str = "as-baseline";
-/// A program that has not greeted after this time is taken for another kind of program.
-const START_TIME: Duration = Duration::from_secs(20);
 
 /// An unpatched `fencepost-model`.
 pub struct Program {
     path: PathBuf,
-    idle: Mutex<Vec<Process>>,
+    /// Each with the thread that has called it last.
+    idle: Mutex<Vec<(ThreadId, Process)>>,
     /// By the name of their configuration.
     keys: Cache<String, Keys>,
     failure: OnceLock<String>,
-}
-
-struct Process {
-    child: Running,
-    input: BufWriter<ChildStdin>,
-    output: BufReader<ChildStdout>,
-}
-
-/// Ends its process when it is dropped.
-struct Running(Child);
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
+    kept: Option<Kept>,
+    /// The size of the longest response.
+    most_bytes: u64,
+    pub(super) has_digests: bool,
 }
 
 impl Program {
     /// Starts its first process. The error says why it cannot serve.
-    pub fn start(path: &Path) -> Result<Self, String> {
+    pub fn start(path: &Path, memory_bytes: Option<u64>) -> Result<Self, String> {
         // An existing file wins over a program of that name on the `PATH`.
         let path =
             if path.is_file() && path.parent() == Some(Path::new("")) { &Path::new(".").join(path) } else { path };
-        let program =
-            Self { path: path.to_owned(), idle: Mutex::default(), keys: Cache::default(), failure: OnceLock::new() };
-        let process =
-            Process::start(path).map_err(|why| format!("{} cannot serve as the baseline: {why}", program.name()))?;
-        program.release(process);
-        Ok(program)
+        let name = printable(&path.display().to_string());
+        let process = Process::start(path).map_err(|why| format!("{name} cannot serve as the baseline: {why}"))?;
+        Ok(Self {
+            path: path.to_owned(),
+            has_digests: process.has_digests,
+            idle: Mutex::new(vec![(thread::current().id(), process)]),
+            keys: Cache::default(),
+            failure: OnceLock::new(),
+            kept: Kept::of(path),
+            most_bytes: memory_bytes.unwrap_or(u64::MAX),
+        })
     }
 
     /// Its path as the user wrote it.
@@ -92,25 +82,49 @@ impl Program {
             resume_unwind(Box::new(failure.to_owned()));
         }
         let (prices, work) = effort::allowance();
+        let is_paid = matches!(method, Method::DigestedGraph(..));
+        let work = if is_paid { Duration::MAX } else { work };
+        let Limits { states, memory_bytes, .. } = *limits;
+        let call =
+            Call { question: question.clone(), method, prices, work: Duration::ZERO, time: None, states, memory_bytes };
+        let key = encoded(&call);
+        let is_stopped = !is_paid && limits.stopped().is_some();
+        let kept = self.kept.as_ref().filter(|_| !is_stopped);
+        if let Some((result, cost)) = kept.and_then(|kept| kept.get(&key, work)) {
+            effort::charge(cost);
+            return result;
+        }
+
         let left = limits.deadline.map(|end| end.saturating_duration_since(Instant::now()));
-        let call = Call {
-            question: question.clone(),
-            method,
-            prices,
-            work,
-            time: if limits.stopped().is_some() { Some(Duration::ZERO) } else { left },
-            states: limits.states,
-            memory_bytes: limits.memory_bytes,
-        };
-        let idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        let mut process = idle.map_or_else(|| Process::start(&self.path), Ok).unwrap_or_else(|why| self.fail(&why));
-        let [outcome, result] = process.exchange(&call).unwrap_or_else(|error| self.fail(&process.child.end(&error)));
-        self.release(process);
-        match self.decoded::<Outcome>(&outcome) {
-            Ok(cost) => effort::charge(cost),
-            Err(failed) => resume_unwind(Box::new(failed)),
+        let time = if is_stopped { Some(Duration::ZERO) } else { left };
+        let (result, cost) = self.run(&Call { work, time, ..call });
+        effort::charge(cost);
+        let is_in_time = limits.deadline.is_none_or(|end| Instant::now() < end);
+        if let Some(kept) = kept
+            && is_in_time
+        {
+            // A full disk only makes the next review slower.
+            let _ = kept.add(&key, work, cost, &result);
         }
         result
+    }
+
+    fn run(&self, call: &Call) -> (Vec<u8>, Duration) {
+        let process = self.idle_process().map_or_else(|| Process::start(&self.path), Ok);
+        let mut process = process.unwrap_or_else(|why| self.fail(&why));
+        let [outcome, result] = process.exchange(call, self.most_bytes).unwrap_or_else(|why| self.fail(&why));
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner).push((thread::current().id(), process));
+        match self.decoded::<Outcome>(&outcome) {
+            Ok(cost) => (result, cost),
+            Err(failed) => resume_unwind(Box::new(failed)),
+        }
+    }
+
+    /// Prefers the process that this thread has called last, because that one still has the graph of its last digest.
+    fn idle_process(&self) -> Option<Process> {
+        let mut idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        let own = idle.iter().rposition(|(caller, _)| *caller == thread::current().id());
+        (!idle.is_empty()).then(|| idle.remove(own.unwrap_or(0)).1)
     }
 
     pub(super) fn decoded<'a, T: Deserialize<'a>>(&self, bytes: &'a [u8]) -> T {
@@ -121,53 +135,9 @@ impl Program {
         self.fail("its response is unreadable. Build it from a revision that is closer to the patch")
     }
 
-    fn release(&self, process: Process) {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner).push(process);
-    }
-
     fn fail(&self, why: &str) -> ! {
         let failure =
             self.failure.get_or_init(|| format!("the baseline {} failed during the review: {why}", self.name()));
         resume_unwind(Box::new(failure.clone()))
-    }
-}
-
-impl Process {
-    fn start(path: &Path) -> Result<Self, String> {
-        let mut command = Command::new(path);
-        command.args(["hunt", &format!("--{SERVING_FLAG}")]).stdin(Stdio::piped()).stdout(Stdio::piped());
-        // A wrong program would complain about a flag that the user has not typed. A model's panic comes as a result.
-        command.stderr(Stdio::null());
-        let mut child = Running(command.spawn().map_err(|error| error.to_string())?);
-        let input = BufWriter::new(child.0.stdin.take().expect("it is piped"));
-        let mut output = BufReader::new(child.0.stdout.take().expect("it is piped"));
-        let (sender, greeted) = mpsc::channel();
-        std::thread::spawn(move || {
-            let mut line = Vec::new();
-            let _ = output.by_ref().take(2 * GREETING.len() as u64).read_until(b'\n', &mut line);
-            let _ = sender.send((line, output));
-        });
-        match greeted.recv_timeout(START_TIME) {
-            Ok((line, output)) if line == GREETING.as_bytes() => Ok(Self { child, input, output }),
-            Ok((line, _)) if line.starts_with(b"fencepost baseline") => {
-                Err("it has another version of the protocol. Build it from a revision that is closer to the patch"
-                    .to_owned())
-            }
-            _ => Err("it is no fencepost-model of 0.3.0 or later".to_owned()),
-        }
-    }
-
-    fn exchange(&mut self, call: &Call) -> io::Result<[Vec<u8>; 2]> {
-        write_frame(&mut self.input, &encoded(call))?;
-        self.input.flush()?;
-        Ok([read_frame(&mut self.output)?, read_frame(&mut self.output)?])
-    }
-}
-
-impl Running {
-    /// Says how the process has ended, after its pipe has failed with this error.
-    fn end(&mut self, error: &io::Error) -> String {
-        let _ = self.0.kill();
-        self.0.wait().map_or_else(|_| error.to_string(), |status| format!("it ended with {status}"))
     }
 }

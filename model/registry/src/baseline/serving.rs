@@ -1,18 +1,19 @@
 //! Runs the calls of a patched program, as its baseline.
 
+use std::cell::RefCell;
 use std::io::{self, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
 use fencepost_engine::assertion::FailedAssertion;
-use fencepost_engine::comparison::Scope;
+use fencepost_engine::comparison::{Scope, Timing};
 use fencepost_engine::effort;
 use fencepost_engine::keys::About;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::script::Script;
 
-use super::wire::{Call, GREETING, Keys, Method, Outcome, Steps, encoded, read_frame, write_frame};
+use super::wire::{Call, GREETING, Keys, Method, Outcome, Steps, digest, encoded, read_frame, write_frame};
 use crate::config::{Question, QuestionError, ResolvedConfig};
 use crate::tables::{Cache, cached};
 use crate::{ModelInstance, Registry};
@@ -26,18 +27,20 @@ struct Server<'a> {
     tracer: Tracer<'a>,
     /// By the name of their question.
     configs: Cache<String, ResolvedConfig>,
+    /// The scope of the last digest, and the bytes of its graph.
+    digested: RefCell<(Vec<u8>, Vec<u8>)>,
 }
 
 /// Serves on standard input and output until the input ends.
 pub fn serve(registry: &Registry, tracer: Tracer<'_>) -> io::Result<()> {
-    let server = Server { registry, tracer, configs: Cache::default() };
+    let server = Server { registry, tracer, configs: Cache::default(), digested: RefCell::default() };
     let mut input = io::stdin().lock();
     let mut output = io::stdout().lock();
     let mut response = GREETING.as_bytes().to_vec();
     loop {
         output.write_all(&response)?;
         output.flush()?;
-        let frame = match read_frame(&mut input) {
+        let frame = match read_frame(&mut input, u64::MAX) {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => return Ok(()),
             frame => frame?,
         };
@@ -82,15 +85,24 @@ impl Server<'_> {
     fn result(&self, config: &ResolvedConfig, method: Method, limits: &Limits) -> Vec<u8> {
         let instance = config.instance.as_ref();
         let script = |steps: &Steps| self.script(steps, instance);
+        let graph = |timing: Timing, along: Option<&Steps>| {
+            let along = along.map(script);
+            instance.graph(&Scope { timing, along: along.as_ref(), limits }).map(|graph| graph.to_bytes())
+        };
+        let scope = |timing: Timing, along: Option<&Steps>| encoded(&(instance.name(), timing, along));
         match method {
             Method::Configure => encoded(&Ok::<_, String>(keys(config))),
             Method::Find(query) => encoded(&instance.find(query, limits)),
-            Method::Graph(timing, along) => {
-                let along = along.as_ref().map(script);
-                match instance.graph(&Scope { timing, along: along.as_ref(), limits }) {
-                    Ok(graph) => [encoded(&None::<StopReason>), graph.to_bytes()].concat(),
-                    Err(cut) => encoded(&Some(cut)),
-                }
+            Method::Graph(timing, along) => graph_result(graph(timing, along.as_ref())),
+            Method::Digest(timing, along) => encoded(&graph(timing, along.as_ref()).map(|bytes| {
+                let digest = digest(&bytes);
+                self.digested.replace((scope(timing, along.as_ref()), bytes));
+                digest
+            })),
+            Method::DigestedGraph(timing, along) => {
+                let (last_scope, bytes) = self.digested.take();
+                let is_last = last_scope == scope(timing, along.as_ref());
+                graph_result(if is_last { Ok(bytes) } else { graph(timing, along.as_ref()) })
             }
             Method::FailedAssertion => encoded(&instance.failed_assertion(limits)),
             Method::Sample { start, mut random, steps, unmet } => {
@@ -120,6 +132,13 @@ impl Server<'_> {
             Method::NextActions(path) => encoded(&instance.next_actions(&path)),
             Method::Trace(path) => encoded(&(self.tracer)(instance, &path)),
         }
+    }
+}
+
+fn graph_result(graph: Result<Vec<u8>, StopReason>) -> Vec<u8> {
+    match graph {
+        Ok(bytes) => [encoded(&None::<StopReason>), bytes].concat(),
+        Err(cut) => encoded(&Some(cut)),
     }
 }
 

@@ -6,6 +6,7 @@
 use std::io::{self, Read, Write};
 use std::time::Duration;
 
+use fencepost_distributed::fingerprint::Fingerprint;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::comparison::Timing;
 use fencepost_engine::effort::Prices;
@@ -18,7 +19,9 @@ use crate::Query;
 use crate::config::Question;
 
 /// Raise the number with any change to a type that a call or a result has.
-pub(super) const GREETING: &str = "fencepost baseline protocol 1\n";
+pub(super) const GREETING: &str = "fencepost baseline protocol 2\n";
+/// That of a program without [`Method::Digest`] and [`Method::DigestedGraph`].
+pub(super) const GREETING_WITHOUT_DIGESTS: &str = "fencepost baseline protocol 1\n";
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Call {
@@ -74,6 +77,10 @@ pub(super) enum Method {
     NextActions(Indices),
     /// The path as a trace in YAML, or why it has none.
     Trace(Indices),
+    /// Its result is the [`digest`] of the graph's bytes, or the limit that has ended it.
+    Digest(Timing, Option<Steps>),
+    /// As `Graph`, after a `Digest` that has paid for it.
+    DigestedGraph(Timing, Option<Steps>),
 }
 
 #[derive(Serialize, Deserialize)]
@@ -96,15 +103,22 @@ pub(super) fn encoded(value: &impl Serialize) -> Vec<u8> {
     postcard::to_vec(value).expect("it is plain data")
 }
 
+pub(super) fn digest(bytes: &[u8]) -> u128 {
+    Fingerprint::of(bytes)
+}
+
 pub(super) fn write_frame(to: &mut dyn Write, bytes: &[u8]) -> io::Result<()> {
     to.write_all(&(bytes.len() as u64).to_le_bytes())?;
     to.write_all(bytes)
 }
 
-pub(super) fn read_frame(from: &mut dyn Read) -> io::Result<Vec<u8>> {
+pub(super) fn read_frame(from: &mut dyn Read, most_bytes: u64) -> io::Result<Vec<u8>> {
     let mut length = [0; 8];
     from.read_exact(&mut length)?;
     let length = u64::from_le_bytes(length);
+    if length > most_bytes {
+        return Err(io::Error::new(io::ErrorKind::FileTooLarge, "its response is larger than the memory limit"));
+    }
     let mut bytes = Vec::new();
     if from.take(length).read_to_end(&mut bytes)? as u64 != length {
         return Err(io::ErrorKind::UnexpectedEof.into());

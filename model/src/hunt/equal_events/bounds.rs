@@ -3,9 +3,9 @@
 use fencepost_registry::config::{Question, ResolvedConfig};
 use indexmap::IndexSet;
 
-use crate::compare::Sides;
+use crate::hunt::Entry;
+use crate::hunt::design::PinnedDesign;
 use crate::hunt::plan::Change;
-use crate::hunt::{Entry, Hunt};
 
 /// A size or a seed of the ladder.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -16,7 +16,7 @@ pub(super) struct Start {
     pub(super) is_scout: bool,
 }
 
-impl Hunt<'_> {
+impl PinnedDesign<'_> {
     /// The sizes of the hunt's own searches, and the smaller ones that only a comparison has.
     pub(super) fn compared_sizes(&self) -> IndexSet<Start> {
         let own = self.plan.sizes.iter().map(|size| Start { bounds: size.clone(), is_scout: false });
@@ -24,8 +24,8 @@ impl Hunt<'_> {
     }
 
     /// The plan's probes, and the least bounds of these counterexamples.
-    pub(super) fn seeds(&self, entries: &[Entry]) -> IndexSet<Start> {
-        let probes = self.plan.compared_probes.iter().filter(|_| self.options.replays_stored);
+    pub(super) fn seeds(&self, entries: &[Entry], with_probes: bool) -> IndexSet<Start> {
+        let probes = self.plan.compared_probes.iter().filter(|_| with_probes);
         let least = entries.iter().flat_map(|entry| self.seeds_of(entry));
         probes.flat_map(|bounds| self.starts(bounds)).chain(least).collect()
     }
@@ -61,10 +61,9 @@ impl Hunt<'_> {
         Question { bounds, ..self.question.clone() }
     }
 
-    /// Both designs on a start with these levels of the faults. `None` if those bounds are invalid.
-    pub(super) fn sides_at(&self, start: &Start, levels: &[usize]) -> Option<Sides> {
+    /// The design on a start with these levels of the faults. `None` if those bounds are invalid.
+    pub(super) fn question_at(&self, start: &Start, levels: &[usize]) -> Option<Question> {
         let bounds = self.plan.combine(start.bounds.clone(), levels);
-        let question = if start.is_scout { self.unsized_question(bounds) } else { self.within(bounds)?.0 };
-        Sides::new(self.baseline.as_deref()?, self, &question)
+        Some(if start.is_scout { self.unsized_question(bounds) } else { self.within(bounds)?.0 })
     }
 }

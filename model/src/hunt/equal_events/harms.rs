@@ -6,14 +6,15 @@
 use fencepost_engine::comparison::{Avoided, Harm, Harmful, Timing};
 use fencepost_engine::flags::ones;
 use fencepost_engine::keys::{About, text};
-use fencepost_fixtures::service::Service;
 use fencepost_registry::config::Question;
 
 use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired};
 use crate::compare::{Compared, Sides};
+use crate::hunt::Entry;
 use crate::hunt::patch::Runs;
-use crate::hunt::{Entry, Hunt};
-use crate::question_file::COST_NAMES;
+use crate::hunt::review::Reviewer;
+use crate::hunt::watch::locked;
+use crate::question::{self, Accepted, Ruling, Standing, harm_name};
 
 /// A harm that no property describes, such as a partition that stays without a leader.
 #[derive(Clone)]
@@ -22,50 +23,38 @@ pub(crate) struct Cost {
     pub(crate) harmful: Harmful,
     /// The name of the user's rule, mutant or patch without which the same events are harmless.
     pub(crate) cause: String,
-    /// True if a question file of the design accepts this harm with this cause.
-    pub(crate) is_accepted: bool,
+    /// The policy's ruling on this harm with this cause.
+    ruling: Ruling,
     /// In the report of a patch, its steps on both sides.
     pub(in crate::hunt) runs: Option<Runs>,
 }
 
 impl Cost {
     pub(crate) fn name(&self) -> &'static str {
-        name_of(self.harmful.harm)
+        harm_name(self.harmful.harm)
     }
 
     pub(crate) fn fails(&self) -> bool {
-        !self.is_accepted
+        self.ruling.fails
     }
 }
 
-fn name_of(harm: Harm) -> &'static str {
-    let [loss, leader, writes, deletion, reassignment] = COST_NAMES;
-    match harm {
-        Harm::Loses => loss,
-        Harm::Lacks(Service::Leader) => leader,
-        Harm::Lacks(Service::Writes) => writes,
-        Harm::Lacks(Service::Deletion) => deletion,
-        Harm::Lacks(Service::Reassignment) => reassignment,
-        Harm::Violates(property) => property,
-    }
-}
-
-impl Hunt<'_> {
+impl Reviewer<'_> {
     /// Enters a harm, unless the hunt already fails for one of its kind. An accepted harm hides none with another cause.
     pub(super) fn enter_harm(&self, sides: &Sides, harmful: &Harmful, costs: &mut Vec<Cost>) {
         if let Some(case) = self.violation_of(sides, harmful) {
             return self.enter_violation(sides, harmful, case);
         }
-        if costs.iter().any(|cost| cost.harmful.harm == harmful.harm && !cost.is_accepted) {
+        if costs.iter().any(|cost| cost.harmful.harm == harmful.harm && cost.fails()) {
             return;
         }
         let cause = self.cause_of_cost(sides, harmful);
         if costs.iter().any(|cost| cost.harmful.harm == harmful.harm && cost.cause == cause) {
             return;
         }
-        let is_accepted =
-            self.options.accepted.iter().any(|one| one.harm == name_of(harmful.harm) && one.cause == cause);
-        costs.push(Cost { sides: sides.clone(), harmful: harmful.clone(), cause, is_accepted, runs: None });
+        let pair = Accepted { harm: harm_name(harmful.harm).to_owned(), cause };
+        let ruling = self.hunt.policy.judge(question::Harm::Cost(&pair));
+        costs.push(Cost { sides: sides.clone(), harmful: harmful.clone(), cause: pair.cause, ruling, runs: None });
     }
 
     /// The violation that describes the harm. A loss outside the properties' conditions has none, because the question
@@ -80,28 +69,31 @@ impl Hunt<'_> {
             }
             Harm::Lacks(_) => None,
         };
-        self.diagnoser.case(sides.question.clone(), property?, &instance.script(&harmful.path))
+        self.pair.design.diagnoser.case(sides.question.clone(), property?, &instance.script(&harmful.path))
     }
 
     fn enter_violation(&self, sides: &Sides, harmful: &Harmful, case: Case) {
         let rank = |case: &Case| harm_rank(case.config.model(), case.property_id());
+        let found = locked(&self.found);
         let shows_it = |entry: &Entry| {
-            let is_listed = entry.properties.contains(&case.property_name());
+            let judged = found.judged(entry, &self.hunt.policy);
+            let is_listed = judged.properties.contains(&case.property_name());
             // A milder violation must not stand for this one, although its cause is known to do this harm too.
             let is_as_bad = rank(&entry.case) <= rank(&case);
-            entry.is_added() && !entry.is_expected && is_listed && is_as_bad
+            judged.ruling.standing == Standing::Added && is_listed && is_as_bad
         };
-        if self.entries().iter().any(shows_it) {
+        if found.shown().filter(|entry| entry.is_added()).any(shows_it) {
             return;
         }
-        let diagnosis = Diagnoser::quick(self.diagnoser.registry).diagnose(&case);
+        drop(found);
+        let diagnosis = Diagnoser::quick(self.pair.design.diagnoser.registry).diagnose(&case);
         let compared = Compared::avoided(harmful, &case, sides);
-        self.record(Entry { diagnosis, compared: Some(compared), ..Entry::new(Cause::Unknown, case) });
+        locked(&self.found).record(Entry { diagnosis, compared: Some(compared), ..Entry::new(Cause::Unknown, case) });
     }
 
     /// Undoes one of the user's changes at a time. If no single one removes the harm, the cause is the first.
     fn cause_of_cost(&self, sides: &Sides, harmful: &Harmful) -> String {
-        let mutant = self.question.parts().mutant.map(|mutant| Repair::Mutant(mutant.to_owned()));
+        let mutant = self.pair.design.question.parts().mutant.map(|mutant| Repair::Mutant(mutant.to_owned()));
         let is_changed =
             |old: &&About| sides.changed.rules.iter().any(|new| new.name == old.name && new.value != old.value);
         let rules =
@@ -111,15 +103,15 @@ impl Hunt<'_> {
         let removes =
             |change: &&Repair| self.has_harm(sides, &repaired(&sides.question, [*change]), harmful) == Some(false);
         let cause = changes.iter().filter(|_| changes.len() > 1).find(removes).or(changes.first());
-        cause.map_or_else(|| name_of(harmful.harm).to_owned(), |change| Cause::Design(change.clone()).name(""))
+        cause.map_or_else(|| harm_name(harmful.harm).to_owned(), |change| Cause::Design(change.clone()).name(""))
     }
 
     /// True if another design has the harm after the same events.
     fn has_harm(&self, sides: &Sides, design: &Question, harmful: &Harmful) -> Option<bool> {
-        let other = Sides { changed: self.diagnoser.registry.configure(design).ok()?, ..sides.clone() };
+        let other = Sides { changed: self.pair.design.diagnoser.registry.configure(design).ok()?, ..sides.clone() };
         let script = sides.changed.instance.script(&harmful.path);
         let timing = if let Avoided::AfterTheEvents(timing) = harmful.avoided { timing } else { Timing::Any };
-        let outcome = other.compared(timing, Some(&script), &self.diagnoser.limits).ok()?;
+        let outcome = other.compared(timing, Some(&script), &self.pair.design.diagnoser.limits).ok()?;
         Some(outcome.comparison.harms.iter().any(|one| one.harm == harmful.harm))
     }
 }

@@ -95,7 +95,13 @@ impl<'a> Answer<'a> {
         let (run, id) = (self.run, verdict.property.as_str());
         match verdict.found {
             verdict::Answer::FailsIn(steps) if verdict.as_expected || verdict.expected == verdict::Answer::Holds => {
-                let expected = if verdict.as_expected { " (expected)" } else { "" };
+                let is_shared = run.own().is_some_and(|own| !own.policy.failing.contains(&run.property_name(id)));
+                let expected = match (verdict.as_expected, is_shared) {
+                    (false, _) => "",
+                    (true, true) if run.effects.adds(id) => " (accepted)",
+                    (true, true) => " (also without the change)",
+                    (true, false) => " (expected)",
+                };
                 format!(
                     "{} fails in {}{}{expected}",
                     run.instance.property_title(id),

@@ -3,12 +3,12 @@
 //! A violation refutes a claim if the bug's own fix removes it. The bug's `needs` play no part, because they restate the claim.
 
 use crate::seeded::play;
-use crate::values::with_effort;
+use crate::values::{hunted, with_effort};
 use fencepost_bugs::{Bug, Status};
 use fencepost_engine::keys::{is_on, text};
 use fencepost_model::testing::bugs::{checked_on, claims_of, lines};
 use fencepost_model::testing::cause::{Case, Repair, trigger_of};
-use fencepost_model::testing::hunt::{Entry, Hunt, Label, Options, Plan};
+use fencepost_model::testing::hunt::{Entry, Options, Plan};
 use fencepost_model::testing::records::{bounds, checker};
 use fencepost_model::testing::settings::Effect;
 use fencepost_registry::config::Question;
@@ -16,7 +16,7 @@ use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
 use std::collections::HashMap;
 
-const EFFORT: u64 = 4;
+const EFFORT: f64 = 4.0;
 /// A read from a deposed leader. The fixes of the bugs that skip records also remove it, but the claims are about
 /// the skipped records, which other properties show. After a clean election, such a read returns committed records.
 const STALE_READ: &str = "P5-zombie";
@@ -45,11 +45,10 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
 }
 
 fn hunt(registry: &Registry, name: &str, options: Options) -> Vec<Entry> {
-    let hunt = Question::parse(name).and_then(|question| Hunt::new(registry, question, options));
-    let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(Label::of(name), &mut |_, _| {});
+    let outcome = hunted(registry, &Question::parse(name).expect("a name"), options);
     assert!(outcome.cut.is_none() && outcome.seconds > 0.0, "the hunt of {name} did not finish");
     println!("{name}: {} causes", outcome.entries.len());
-    outcome.entries
+    outcome.entries.into_iter().map(|judged| judged.entry).collect()
 }
 
 fn shows(entry: &Entry, bug: &'static Bug) -> bool {

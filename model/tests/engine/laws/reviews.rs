@@ -6,7 +6,7 @@ use fencepost_bugs::Bug;
 use fencepost_engine::simulate::Random;
 use fencepost_model::testing::compare::{Effect, Presence};
 use fencepost_model::testing::embedded::{MODELS, Model};
-use fencepost_model::testing::hunt::{Entry, Hunt, HuntResult, Label};
+use fencepost_model::testing::hunt::{Entry, Hunt, HuntResult, Label, Options, request_of};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 use std::collections::BTreeSet;
@@ -24,17 +24,16 @@ fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
     if shared.0 == own.0 { [design(&[own]), design(&[])] } else { [design(&[shared, own]), design(&[shared])] }
 }
 
-/// The two sides have different seeds and efforts, so that they find different paths.
+/// The two sides have different efforts, so that they find different paths.
 fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> HuntResult {
-    let mut hunt = Hunt::alone(registry, design.clone(), with_effort(1), None).expect("a design");
-    hunt.options.seed = seed.wrapping_add(1);
-    hunt.set_baseline(baseline.clone()).expect("a design");
-    hunt.options.seed = seed;
+    let mut request = request_of(design.clone(), None, registry).expect("a design");
+    request.baseline = Some(baseline.clone());
+    let hunt = Hunt::new(registry, &request, Options { seed, ..with_effort(0.5) }).expect("a design");
     let outcome = hunt.run(Label::of(""), &mut |_, _| {});
     // Every counterexample replays under the design that it is listed for.
     for (entries, question) in [(&outcome.entries, design), (&outcome.fixed, baseline)] {
         let rules = registry.configure(question).expect("a design").changed_rules;
-        for Entry { case, .. } in entries.iter().filter(|entry| !entry.case.is_stall()) {
+        for Entry { case, .. } in entries.iter().map(|one| &one.entry).filter(|entry| !entry.case.is_stall()) {
             let Question { bounds, unconditional, .. } = case.question.clone();
             let own = registry.configure(&Question { bounds, unconditional, ..question.clone() }).expect("valid");
             assert_eq!((own.instance.name(), &own.changed_rules), (case.config.instance.name(), &rules));
@@ -46,7 +45,7 @@ fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u
 }
 
 fn names(outcome: &HuntResult, effect: Effect) -> BTreeSet<String> {
-    let all = outcome.entries.iter().chain(&outcome.fixed);
+    let all = outcome.entries.iter().chain(&outcome.fixed).map(|one| &one.entry);
     all.filter(|entry| entry.effect() == Some(effect)).map(Entry::name).collect()
 }
 
@@ -61,7 +60,8 @@ fn assert_laws(model: &str, seed: u64, random: &mut Random) -> usize {
     let fixed = names(&applied, Effect::Fixed);
     assert!(fixed.is_subset(&added), "{with:?}: {fixed:?} {added:?}");
     // A fix can also prevent a harm after some events, although its cause remains after others.
-    for entry in undone.entries.iter().filter(|entry| entry.is_added() && !fixed.contains(&entry.name())) {
+    let entries = undone.entries.iter().map(|one| &one.entry);
+    for entry in entries.filter(|entry| entry.is_added() && !fixed.contains(&entry.name())) {
         let presence = entry.compared.as_ref().map(|one| &one.presence);
         assert!(matches!(presence, Some(Presence::Avoided { .. })), "{with:?}: {}", entry.name());
     }

@@ -1,10 +1,9 @@
 //! The guards and the progress lines of the commands.
 
-use fencepost_engine::limits::{Limits, Progress};
+use fencepost_engine::limits::Progress;
 use fencepost_model::testing::check::{Periodic, Tally};
-use fencepost_model::testing::{Watchdog, is_foreign};
+use fencepost_model::testing::is_foreign;
 use std::collections::BTreeMap;
-use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 #[test]
@@ -22,20 +21,6 @@ fn only_requests_of_another_site_are_foreign() {
         assert_eq!(is_foreign(Some(host), origin, Some("mine")), foreign, "{host} {origin:?}");
     }
     assert!(!is_foreign(Some("example.test"), None, None), "a server on another interface has unknown names");
-}
-
-#[test]
-fn the_watchdog_reports_a_search_that_ignores_its_limit() {
-    let (send, message) = mpsc::channel();
-    let limits = Limits { deadline: Some(Instant::now()), ..Limits::default() };
-    let _watchdog = Watchdog::start(&limits, move |message| {
-        send.send(message.to_owned()).expect("the test waits");
-        // Returning would end the process.
-        loop {
-            std::thread::park();
-        }
-    });
-    assert!(message.recv().expect("a message").contains("a step may be stuck"));
 }
 
 #[test]

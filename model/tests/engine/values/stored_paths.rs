@@ -1,12 +1,11 @@
 //! The paths that a hunt replays before it searches.
 
-use super::with_effort;
-use fencepost_engine::effort;
+use super::{hunted, with_effort};
 use fencepost_engine::keys::{About, text};
 use fencepost_engine::simulate::Random;
 use fencepost_model::testing::cause::Diagnoser;
 use fencepost_model::testing::embedded::MODELS;
-use fencepost_model::testing::hunt::{Boundary, Change, Hunt, Options, Stored, enlarged, idle};
+use fencepost_model::testing::hunt::{Boundary, Change, Options, Stored, enlarged, idle};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 
@@ -76,14 +75,11 @@ fn a_design_that_a_stored_path_turns_red_stays_red_under_larger_pins() {
     ] {
         let pins = Change::try_from(pins.to_owned()).expect("a change").0;
         for bounds in [Vec::new(), pins] {
-            let options = Options { until: Some("new".to_owned()), ..with_effort(1) };
+            let options = Options { until: Some("new".to_owned()), ..with_effort(0.05) };
             let question = Question { bounds: bounds.clone(), ..Question::parse(design).expect("a name") };
-            let hunt = Hunt::new(&registry, question, options).expect("a design");
-            effort::set_prices(hunt.plan.prices());
-            hunt.replay_stored();
-            let entries = hunt.entries();
-            let red = entries.iter().find(|entry| entry.is_new() && entry.is_stored);
-            let config = &red.unwrap_or_else(|| panic!("{design} passes with {bounds:?}")).case.config;
+            let entries = hunted(&registry, &question, options).entries;
+            let red = entries.iter().find(|one| one.is_new() && one.entry.is_stored);
+            let config = &red.unwrap_or_else(|| panic!("{design} passes with {bounds:?}")).entry.case.config;
             for (key, value) in &bounds {
                 assert_eq!(config.bound(key).as_ref().map(text).as_ref(), Some(value), "{design}");
             }
