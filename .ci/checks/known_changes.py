@@ -54,8 +54,9 @@ def rejected(model: str) -> Iterator[Proposal]:
 
 
 def ours(model: str) -> Iterator[Proposal]:
-    listed = [cost for cost in read("fixtures/bugs/costs.yaml") if cost["model"] == model and "harm" in cost]
-    costs = {cost["rule"]: cost["harm"] for cost in listed if cost.get("unsafe")}
+    listed = [cost for cost in read("fixtures/bugs/costs.yaml") if cost["model"] == model]
+    # Without a harm, it is a loss that only a cluster has shown. A rule's first entry counts.
+    costs = {cost["rule"]: cost.get("harm", "loses a record") for cost in reversed(listed) if cost.get("unsafe")}
     fixes = {"=".join(finding["rule"]): name for name, finding in designs.findings(model).items() if "rule" in finding}
     with_limits = {limit.get("with") for limit in read(f"fixtures/bugs/limits/{model}.yaml")["limits"]}
     traded = {cost["rule"] for cost in listed}

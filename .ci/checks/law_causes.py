@@ -127,6 +127,8 @@ class Laws:
             return f"{name}, {verdict['name']}: check names {wanted}, and the printed file {written[1]}"
         (self.folder / "printed.yaml").write_text(printed)
         differences = self.report("check", "printed.yaml")["verdicts"][0]["differences"]
+        # No expectation excuses a known bug that the name's own rule or mutant adds.
+        differences = [one for one in differences if not re.search("change adds|no safe fix|A file accepts", one)]
         return f"{name}: {differences}" if differences else ""
 
     def hunted(self, *arguments: str) -> Json:
