@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use fencepost_fixtures::program::printable;
+use indexmap::IndexMap;
 use serde::Serialize;
 
 use crate::check::verdict::Verdict;
@@ -40,6 +41,10 @@ pub(crate) struct Subject {
     pub(super) design: String,
     /// The design without the change.
     pub(super) baseline: Option<String>,
+    /// What the change does.
+    change: Vec<String>,
+    /// The cells of the terminal's table.
+    table: Vec<Vec<String>>,
     /// Why it does not pass, in one line.
     #[serde(skip)]
     pub(crate) failure: Option<String>,
@@ -82,6 +87,8 @@ pub(super) struct Entry {
     /// Set if it is an entry of a review.
     #[serde(skip)]
     pub(super) review: Option<Review>,
+    /// True if the entry before it has the same fixed bug.
+    is_further_cause: bool,
     /// The slug of its page.
     pub(super) page: Option<String>,
     /// The command that prints its steps.
@@ -194,7 +201,10 @@ pub(super) fn subjects(report: &Report) -> Vec<Subject> {
             for (index, verdicts) in check.verdicts.chunk_by(|_, next| !next.is_summary()).enumerate() {
                 let question = report.questions.get(index).cloned().unwrap_or_else(|| question_of_old_report(verdicts));
                 let fixed: Vec<_> = fixed.by_ref().take(question.fixed.len()).collect();
-                all.push(Subject::of_question(&question, verdicts, &fixed));
+                let mut subject = Subject::of_question(&question, verdicts, &fixed);
+                subject.entries.extend(Entry::fixed_by_column(&question, &check.verdicts));
+                subject.sort();
+                all.push(subject);
             }
             all
         }
@@ -254,9 +264,11 @@ impl Subject {
             path: question.story.as_ref().map_or_else(|| "0".to_owned(), |story| story.path.clone()),
             headings: question.story.as_ref().map_or_default(|story| story.headings.clone()),
         };
+        let titles = [&question.title, &question.file, &question.column];
         let mut subject = Self {
             word: question.result.clone(),
-            title: question.title.clone().or_else(|| question.file.clone()).unwrap_or_else(|| question.design.clone()),
+            title: titles.into_iter().flatten().next().unwrap_or(&question.design).clone(),
+            change: question.change.clone(),
             identity: question.file.as_deref().map_or(question.design.clone(), file_name),
             caveats: question.caveats.clone(),
             file: question.file.clone(),
@@ -271,7 +283,6 @@ impl Subject {
         subject.add_facts("Covered", [&question.covered]);
         subject.add_facts("Not covered", [&question.not_covered]);
         subject.add_facts("Note", &question.caveats);
-        subject.sort();
         subject
     }
 
@@ -280,7 +291,15 @@ impl Subject {
         let costs = if hunt.costs.is_empty() { hunt.cost.as_slice() } else { &hunt.costs };
         let mut entries: Vec<_> = costs.iter().map(Entry::of_cost).collect();
         entries.extend(hunt.verdicts.iter().map(|one| Entry::of_hunt(one, false)));
-        entries.extend(hunt.fixed.iter().map(|one| Entry::of_hunt(one, true)));
+        // The report counts a fixed bug once, so only its first cause has a word.
+        let mut by_bug = IndexMap::<_, Vec<_>>::new();
+        for one in &hunt.fixed {
+            let bug = one.finding.as_ref().or(one.kafka_bug.as_ref()).unwrap_or(&one.cause);
+            let causes = by_bug.entry((bug, one.change == Some(Effect::Fixed))).or_default();
+            let entry = Entry::of_hunt(one, true);
+            causes.push(Entry { is_further_cause: !causes.is_empty() && entry.word == "PASS", ..entry });
+        }
+        entries.extend(by_bug.into_values().flatten());
         // Without its runs, only the two programs of a patch could draw an entry.
         for entry in entries.iter_mut().filter(|_| hunt.unshared.is_some()) {
             if entry.review.as_ref().is_none_or(|review| review.runs.is_none()) {
@@ -303,6 +322,8 @@ impl Subject {
             conclusion,
             entries,
             differences: hunt.differences.clone(),
+            change: hunt.change.clone(),
+            table: hunt.table.clone(),
             ..Self::default()
         };
         let [covered, not_covered] = hunt.coverage.brief();
@@ -391,6 +412,22 @@ impl Entry {
         }
     }
 
+    /// What a KIP or a fix does for its column. `verdicts` are those of all columns.
+    fn fixed_by_column(question: &QuestionResult, verdicts: &[Verdict]) -> Vec<Self> {
+        let mut entries = Vec::new();
+        for worded in &question.fixed_by_column {
+            let is_baselines = |one: &&Verdict| Some(&one.configuration) == question.baseline_configuration.as_ref();
+            let Some(verdict) = verdicts.iter().filter(is_baselines).find(|one| one.property == worded.property) else {
+                continue;
+            };
+            let mut verdict = verdict.clone();
+            verdict.of_violation.change = Some(Effect::Fixed);
+            verdict.of_violation.other_configuration = Some(question.configuration.clone());
+            entries.push(Self::of_check(&verdict, worded, false, true));
+        }
+        entries
+    }
+
     fn unjudged(found: &Unjudged) -> Self {
         Self {
             word: "FAIL",
@@ -426,21 +463,22 @@ impl Entry {
                 other: one.other_configuration.clone(),
                 runs: one.runs.clone(),
             }),
+            is_further_cause: false,
             page: None,
             command: Some(one.command.clone()).filter(|command| !command.is_empty()),
         }
     }
 
     fn of_cost(cost: &ReportedCost) -> Self {
-        // The reports of 0.2.0 have only the events.
-        let path = if cost.path.is_empty() { "0" } else { &cost.path };
+        // A loss on a cluster has no steps, and the reports of 0.2.0 have only the events.
+        let steps = Some(Steps::new(&cost.configuration, &cost.path)).filter(|steps| !steps.path.is_empty());
         let other = Some(cost.other_configuration.clone()).filter(|name| !name.is_empty());
         Self {
             word: entry_word(cost.as_expected),
             title: cost.harm.clone(),
-            harm: Harm::Ending("The design ends with this harm.".to_owned()),
+            harm: Harm::Ending(cost.ending.clone().unwrap_or_else(|| sentence(&cost.harm))),
             text: format!("The events: {}. {}", cost.events.join("; "), cost.description),
-            steps: Some(Steps::new(&cost.configuration, path)),
+            steps,
             review: Some(Review { effect: Effect::Added, is_of_baseline: false, other, runs: cost.runs.clone() }),
             command: Some(cost.command.clone()).filter(|command| !command.is_empty()),
             ..Self::default()

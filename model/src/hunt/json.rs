@@ -12,7 +12,7 @@ use super::equal_events::FoundDifference;
 use super::patch::{Runs, Unshared};
 use super::report::{
     command, comparison, cost_command, cost_description, cost_title, description, headline, loss_description,
-    loss_title, raised_budgets, stall, title, totals,
+    loss_title, raised_budgets, stall, table, title, totals,
 };
 use super::{HuntResult, Judged, differences};
 use crate::cause::CauseKeys;
@@ -43,6 +43,10 @@ pub(crate) struct HuntReport {
     pub(crate) totals: String,
     /// The design without the change, in words.
     pub(crate) baseline: Option<String>,
+    /// What the change does, in sentences.
+    pub(crate) change: Vec<String>,
+    /// The cells of the report's table, below a row of headings.
+    pub(crate) table: Vec<Vec<String>>,
     /// One violation of the design per cause.
     pub(crate) verdicts: Vec<HuntVerdict>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
@@ -96,6 +100,8 @@ impl HuntReport {
             ignored: outcome.label.ignored.clone(),
             assumptions: outcome.assumptions.clone(),
             summary: headline(outcome),
+            change: outcome.change.clone(),
+            table: table(outcome),
             baseline: outcome.is_changed.then(|| outcome.variant.clone()),
             verdicts: outcome.entries.iter().map(|entry| compared(entry, entry.ruling.fails)).collect(),
             fixed: outcome.fixed.iter().map(|entry| compared(entry, false)).collect(),
@@ -176,9 +182,9 @@ pub struct HuntVerdict {
     /// True if the cause came into Kafka after the release that was hunted.
     came_later: Option<bool>,
     /// The name of our finding.
-    finding: Option<String>,
+    pub(crate) finding: Option<String>,
     /// The id of a bug in Kafka's history.
-    kafka_bug: Option<String>,
+    pub(crate) kafka_bug: Option<String>,
     /// The description of a known limit.
     pub(crate) known_limit: Option<String>,
     /// The situation in which the settings permit the violation.
@@ -239,6 +245,8 @@ pub(crate) struct ReportedCost {
     pub(crate) other_configuration: String,
     /// The harm in a sentence.
     pub(crate) harm: String,
+    /// The harm of the last state, without its circumstances.
+    pub(crate) ending: Option<String>,
     /// What the baseline does after the same events.
     pub(crate) description: String,
     /// The harm's name in a question file.
@@ -264,6 +272,7 @@ impl ReportedCost {
             configuration: cost.sides.changed.instance.name().to_owned(),
             other_configuration: cost.sides.baseline.instance.name().to_owned(),
             harm: cost_title(cost),
+            ending: Some(format!("The design {}.", cost.harmful.harm)),
             description: cost_description(outcome, cost),
             name: cost.name().to_owned(),
             cause: cost.cause.clone(),
@@ -280,6 +289,7 @@ impl ReportedCost {
             configuration: outcome.configurations[0].clone(),
             other_configuration: outcome.configurations[1].clone(),
             harm: loss_title(loss),
+            ending: None,
             description: loss_description(loss),
             name: loss.pair.harm.clone(),
             cause: loss.pair.cause.clone(),

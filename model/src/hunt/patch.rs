@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_engine::comparison::Graph;
 use fencepost_engine::path::Indices;
-use fencepost_engine::timeline::Timeline;
 use fencepost_registry::baseline::Unpatched;
 use fencepost_registry::config::ResolvedConfig;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::check::path::{Judgement, judge, judge_repeated};
 use crate::compare::Outcome;
 
 /// The words of each side's events, by their kind.
@@ -126,8 +126,15 @@ pub(crate) struct Runs {
 
 impl Runs {
     pub(super) fn new(own: &ResolvedConfig, path: &Indices, other: Option<&ResolvedConfig>) -> Self {
-        let other = other.map(|other| other.instance.repeated(&own.instance.script(path)));
-        let data = |timeline: Option<Timeline>| serde_json::to_value(timeline).expect("a timeline is plain data");
-        Self { own: data(own.instance.timeline(path)), other: data(other) }
+        let data = |judgement: Option<Judgement>| {
+            let Some(judgement) = judgement else { return Value::Null };
+            let mut data = serde_json::to_value(&judgement.timeline).expect("a timeline is plain data");
+            data["results"] = judgement.sentences().into();
+            data["caveats"] = judgement.caveats_by_step().into();
+            data
+        };
+        let instance = own.instance.as_ref();
+        let other = other.map(|other| judge_repeated(other.instance.as_ref(), instance, path));
+        Self { own: data(judge(instance, path, None)), other: data(other) }
     }
 }

@@ -11,6 +11,7 @@ use fencepost_fixtures::program::escape_markdown;
 use fencepost_registry::baseline::Unpatched;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_run::junit::{self, Status, Suite};
+use indexmap::IndexMap;
 
 use super::equal_events::Cost;
 use super::patch::Unshared;
@@ -64,9 +65,7 @@ fn count(outcome: &HuntResult, effect: Effect) -> usize {
     let all = outcome.entries.iter().chain(&outcome.fixed).map(|one| &one.entry);
     let costs = if effect == Effect::Added { outcome.costs.len() + outcome.cluster_losses.len() } else { 0 };
     let all = all.filter(|entry| entry.effect() == Some(effect) && entry.cause().permitted().is_none());
-    // Several causes can belong to one finding, which the change then fixes once.
-    let name =
-        |entry: &Entry| entry.diagnosis.label().filter(|_| effect == Effect::Fixed).unwrap_or_else(|| entry.name());
+    let name = |entry: &Entry| if effect == Effect::Fixed { bug_of(entry) } else { entry.name() };
     costs + all.map(name).collect::<HashSet<_>>().len()
 }
 
@@ -210,12 +209,36 @@ fn is_notable(outcome: &HuntResult, judged: &Judged) -> bool {
         || outcome.wanted.iter().any(is_wanted)
 }
 
-/// The rows of the comparison, and then each of the fixed entries and of the selected ones.
-fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Judged) -> bool) -> String {
+/// Several causes can belong to one finding, which a change then fixes once.
+fn bug_of(entry: &Entry) -> String {
+    entry.diagnosis.label().unwrap_or_else(|| entry.name())
+}
+
+/// The baseline's entries, with those of one bug together.
+fn fixed_by_bug(outcome: &HuntResult) -> impl Iterator<Item = &Entry> {
+    let mut by_bug = IndexMap::<_, Vec<_>>::new();
+    for Judged { entry, .. } in &outcome.fixed {
+        by_bug.entry(bug_of(entry)).or_default().push(entry);
+    }
+    by_bug.into_values().flatten()
+}
+
+/// The table of the comparison as the default report has it.
+pub(super) fn table(outcome: &HuntResult) -> Vec<Vec<String>> {
+    rows(outcome, &|entry| is_notable(outcome, entry))
+}
+
+/// The table of the comparison, below its headings. It is empty if there is nothing to compare.
+fn rows(outcome: &HuntResult, is_shown: &dyn Fn(&Judged) -> bool) -> Vec<Vec<String>> {
     let (shown, hidden): (Vec<_>, Vec<_>) = outcome.entries.iter().partition(|entry| is_shown(entry));
     let mut rows = vec![["", "", &outcome.variant, "with the change"].map(str::to_owned).to_vec()];
-    for Judged { entry, .. } in &outcome.fixed {
-        rows.extend(cells(entry, true));
+    let mut counted = HashSet::new();
+    for entry in fixed_by_bug(outcome) {
+        let Some(mut cells) = cells(entry, true) else { continue };
+        if entry.effect() == Some(Effect::Fixed) && !counted.insert(bug_of(entry)) {
+            cells[0].clear();
+        }
+        rows.push(cells);
         for (index, budgets) in raised_budgets(entry).chunks(BUDGETS_PER_ROW).enumerate() {
             let lead = if index == 0 { "also with" } else { "or" };
             rows.push(["", "", "", &format!("  {lead} {}", budgets.join(" or "))].map(str::to_owned).to_vec());
@@ -228,7 +251,13 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Judged) -> bool) -> String 
     rows.extend(shown.iter().filter_map(|one| cells(&one.entry, false)));
     let others = format!("{} (--verbose)", with_noun(hidden.len(), "known cause(s)"));
     rows.extend((!hidden.is_empty()).then(|| vec![Effect::Unchanged.to_string(), others]));
-    let mut out = if outcome.is_changed && rows.len() > 1 { format!("\n{}", aligned(&rows)) } else { String::new() };
+    if outcome.is_changed && rows.len() > 1 { rows } else { Vec::new() }
+}
+
+/// The rows of the comparison, and then each of the fixed entries and of the selected ones.
+fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Judged) -> bool) -> String {
+    let rows = rows(outcome, is_shown);
+    let mut out = if rows.is_empty() { String::new() } else { format!("\n{}", aligned(&rows)) };
     for cost in &outcome.costs {
         let word = if cost.fails() { "FAIL  " } else { "KNOWN " };
         let _ = write!(out, "\n{word}{}\n{}", cost_title(cost), cost_details(outcome, cost));
@@ -240,7 +269,7 @@ fn findings(outcome: &HuntResult, is_shown: &dyn Fn(&Judged) -> bool) -> String 
     if !outcome.label.unmet.is_empty() {
         let _ = write!(out, "\nFAIL  {UNMET}\n{}", unmet_details(outcome));
     }
-    for entry in shown {
+    for entry in outcome.entries.iter().filter(|entry| is_shown(entry)) {
         let word = if entry.ruling.fails {
             "FAIL  "
         } else if entry.is_expected() {
@@ -280,7 +309,8 @@ fn cost_details(outcome: &HuntResult, cost: &Cost) -> String {
 }
 
 pub(super) fn cost_description(outcome: &HuntResult, cost: &Cost) -> String {
-    let mut text = format!("That happens in no order of the steps of {} after the same events.", outcome.variant);
+    let mut text =
+        format!("After the same events, {} never has this harm, in any order of its steps.", outcome.variant);
     if cost.fails() {
         let pair = Accepted { harm: cost.name().to_owned(), cause: cost.cause.clone() };
         let _ = write!(text, " {}", Accepted::advice(&[pair]));

@@ -14,7 +14,7 @@ use super::untested::idle_changes;
 use super::watch::Ending;
 use super::{Entry, Hunt};
 use crate::check::counterexample::Counterexample;
-use crate::question::{Harm, Policy, Ruling, Standing, UnsafeRule, Violation};
+use crate::question::{Harm, Policy, Ruling, Standing, UnsafeRule, Violation, change_in_words};
 use crate::route::design_in_words;
 
 /// What a report calls a hunt, and what it says about the design's files.
@@ -109,6 +109,8 @@ pub struct HuntResult {
     pub(super) variant: String,
     /// True if it has such changes, so that each entry is compared with the baseline.
     pub(super) is_changed: bool,
+    /// What those changes do.
+    pub(super) change: Vec<String>,
     /// The assumptions that follow from the user's own rules and bounds.
     pub(super) notes: Vec<String>,
     /// If the design is a Kafka release, what its model assumes.
@@ -190,6 +192,8 @@ impl HuntResult {
             label,
             variant: design_in_words(&baseline.unwrap_or(design).general),
             is_changed: baseline.is_some(),
+            change: baseline
+                .map_or_default(|baseline| change_in_words(&design.given, &design.config, &baseline.config)),
             notes: design.config.notes.clone(),
             assumptions: Vec::from_iter(design.config.assumptions.clone()),
             entries,

@@ -9,11 +9,13 @@
 //! | `policy` | which harms fail a run |
 //! | `unsafe_rules` | the rules that we know to do harm |
 //! | `change` | the user's changes, and whether one takes effect |
+//! | `words` | what a change does, in sentences |
 
 pub(crate) mod change;
 mod expected;
 pub(crate) mod policy;
 mod unsafe_rules;
+mod words;
 
 use std::path::PathBuf;
 
@@ -23,6 +25,7 @@ use fencepost_registry::config::{Question, ResolvedConfig};
 pub(crate) use self::expected::{Accepted, COST_NAMES, Expected, ExpectedVerdict, harm_name};
 pub(crate) use self::policy::{FailOn, Harm, Policy, Ruling, Standing, Violation, is_among};
 pub(crate) use self::unsafe_rules::UnsafeRule;
+pub(crate) use self::words::change_in_words;
 use crate::story::Story;
 
 /// A design, its baseline, its bounds and the policy that judges it.

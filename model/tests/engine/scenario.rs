@@ -42,7 +42,8 @@ fn a_path_names_the_properties_that_it_violates_or_switches_off() {
     expect(&folder, &format!("{UNCLEAN} --violates P1d"), 1, &["do not violate no-acked-record-lost"]);
     let violations = ["Step 3 also violates isr-has-committed", "no-acked-record-lost (P1d) \"a live leader"];
     expect(&folder, &format!("{UNCLEAN} --unconditional"), 0, &violations);
-    let violations = ["Step 3 violates isr-has-committed", "Step 4 violates leader-has-committed (P1b), no-acked-record-lost"];
+    let violations =
+        ["Step 3 violates isr-has-committed", "Step 4 violates leader-has-committed (P1b), no-acked-record-lost"];
     expect(&folder, &format!("{UNCLEAN} --unconditional --format html"), 0, &violations);
     expect(&folder, &format!("{UNCLEAN} --unconditional --violates P1d --format yaml"), 0, &["property: P1d"]);
 }

@@ -181,6 +181,15 @@ impl<'a> Compared<'a> {
         format!("{doubt}{name} {} ({}).", kip.achieves, bugs.join("; "))
     }
 
+    /// The name of the first column that has this run, after that of the KIP or the bug.
+    pub(super) fn column_of(&self, run: &Run) -> Option<String> {
+        let mut runs = self.tables.iter().flat_map(|table| &table.runs);
+        let (column, _) = runs.find(|(_, own)| std::ptr::eq(*own, run))?;
+        let heading = self.heading(*column);
+        let name = &self.comparison.name;
+        Some(if heading.contains(name.as_str()) { heading } else { format!("{name}, {heading}") })
+    }
+
     fn heading(&self, column: Column) -> String {
         let (name, bug) = (&self.comparison.name, &self.comparison.bugs[0].0);
         let is_fixed_in_kafka = bug.past().is_some_and(|bug| !bug.fixed_in.is_empty());

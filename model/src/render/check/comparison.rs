@@ -106,15 +106,15 @@ pub(super) fn table(runs: &[&Run]) -> String {
 /// A question with a rule, beside its baseline.
 pub(super) fn against(baseline: &Run, run: &Run) -> String {
     let name = design_in_words(baseline.job.config.as_ref().expect("it has keys"));
-    let rows = [vec![vec![String::new(), name, "with the change".to_owned()]], results(&[baseline, run])].concat();
-    format!("  {}\n{}", totals_against(baseline, run), grid::table(&rows))
+    let rows =
+        [vec![vec![String::new(), name.clone(), "with the change".to_owned()]], results(&[baseline, run])].concat();
+    format!("  {}\n{}", totals_against(baseline, run, &name), grid::table(&rows))
 }
 
-/// The sentence above that table.
-pub(super) fn totals_against(baseline: &Run, run: &Run) -> String {
+/// The sentence above that table. `name` is the baseline's.
+pub(super) fn totals_against(baseline: &Run, run: &Run, name: &str) -> String {
     let mut totals = Totals::default();
     violated(&[baseline, run]).iter().for_each(|id| totals.add(baseline, run, id));
-    let name = design_in_words(baseline.job.config.as_ref().expect("it has keys"));
     let caveat = if baseline.unviolated.is_none() { ", whose search was cut short" } else { "" };
     format!("Against {name}{caveat}: {}.", totals.text())
 }

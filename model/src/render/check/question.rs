@@ -8,11 +8,13 @@ use serde::{Deserialize, Serialize};
 use super::answer::Answer;
 use super::comparison::totals_against;
 use super::details;
+use super::grid::holds;
 use super::summary::Summary;
 use crate::cause::Length;
-use crate::check::outcome::{CheckResult, Run};
+use crate::check::outcome::Run;
 use crate::check::verdict::Verdict;
 use crate::compare::{Compared, Presence};
+use crate::question::change_in_words;
 use crate::route::design_in_words;
 
 /// What `check` says about one question, in words.
@@ -30,6 +32,14 @@ pub(crate) struct QuestionResult {
     pub(crate) design: String,
     /// The design without its changed rules.
     pub(crate) baseline: Option<String>,
+    /// The baseline's configuration.
+    pub(crate) baseline_configuration: Option<String>,
+    /// What the change does, in sentences.
+    pub(crate) change: Vec<String>,
+    /// Its column in the table of a KIP or a bug.
+    pub(crate) column: Option<String>,
+    /// In the column with that KIP or fix, the violations of the baseline that it fixes.
+    pub(crate) fixed_by_column: Vec<WordedViolation>,
     /// `PASS`, `FAIL` or `ERROR`.
     pub(crate) result: String,
     /// The worst reason for which it does not pass.
@@ -75,12 +85,17 @@ pub(crate) struct StoryRun {
 impl Summary<'_> {
     /// One per judged run, in the order of the report's `verdicts`.
     pub(crate) fn questions(&self) -> Vec<QuestionResult> {
-        self.answers.iter().map(|answer| QuestionResult::of(answer, self.outcome)).collect()
+        self.answers.iter().map(|answer| QuestionResult::of(answer, self)).collect()
+    }
+
+    fn column_of(&self, run: &Run) -> Option<String> {
+        self.bugs.iter().find_map(|table| table.column_of(run))
     }
 }
 
 impl QuestionResult {
-    fn of(answer: &Answer<'_>, outcome: &CheckResult) -> Self {
+    fn of(answer: &Answer<'_>, summary: &Summary<'_>) -> Self {
+        let outcome = summary.outcome;
         let run = answer.run;
         let baseline = run.job.baseline.as_ref().and_then(|config| outcome.column(config));
         let mut conclusion = answer.problems.clone();
@@ -88,7 +103,13 @@ impl QuestionResult {
         if run.unviolated.is_some() || !answer.violations.is_empty() {
             conclusion.push(details::verdict_line(run));
         }
-        conclusion.extend(baseline.map(|baseline| totals_against(baseline, run)));
+        let column = summary.column_of(run);
+        let baseline_name = match baseline.and_then(|baseline| summary.column_of(baseline)) {
+            Some(name) if column.is_some() => Some(format!("the column \"{name}\"")),
+            _ => run.job.baseline.as_ref().map(design_in_words),
+        };
+        conclusion
+            .extend(baseline.zip(baseline_name.as_ref()).map(|(baseline, name)| totals_against(baseline, run, name)));
         let own = |verdict: &&Verdict| {
             WordedViolation::of(
                 run,
@@ -97,8 +118,7 @@ impl QuestionResult {
                 run.effects.of_design.get(verdict.property.as_str()),
             )
         };
-        let mut fixed = Vec::new();
-        for verdict in outcome.fixed_by(run) {
+        let of_baseline = |verdict: &Verdict| {
             let baseline = baseline.expect("only a baseline has fixed violations");
             let id = verdict.property.as_str();
             let cause = baseline.causes.get(id).and_then(|cause| cause.words(Length::Short));
@@ -107,7 +127,17 @@ impl QuestionResult {
                 run.instance.property_title(id),
                 cause.map_or_default(|cause| format!(": {cause}"))
             );
-            fixed.push(WordedViolation::of(baseline, &verdict, text, run.effects.of_baseline.get(id)));
+            WordedViolation::of(baseline, verdict, text, run.effects.of_baseline.get(id))
+        };
+        let fixed: Vec<_> = outcome.fixed_by(run).iter().map(of_baseline).collect();
+        let mut fixed_by_column = Vec::new();
+        if let Some(baseline) = baseline.filter(|_| column.is_some() && fixed.is_empty()) {
+            let violations = baseline.judged.verdicts.iter().filter(|one| one.path.is_some());
+            fixed_by_column.extend(violations.filter(|one| holds(run, &one.property)).map(of_baseline));
+        }
+        let mut change = Vec::new();
+        if let (Some(design), Some(baseline)) = (&run.job.config, &run.job.baseline) {
+            change = change_in_words(run.own().map_or(design.question(), |own| &own.given), design, baseline);
         }
         let [covered, not_covered] = answer.coverage();
         let calm = run.story_report.as_ref().map(|story| &story.runs[0]);
@@ -116,7 +146,11 @@ impl QuestionResult {
             file: run.file().map(|file| file.display().to_string()),
             title: run.own().and_then(|own| own.title.clone()),
             design: run.own().map_or_else(|| details::title(run), |own| printable(&own.design)),
-            baseline: run.job.baseline.as_ref().map(design_in_words),
+            baseline: baseline_name,
+            baseline_configuration: baseline.map(|baseline| baseline.instance.name().to_owned()),
+            change,
+            column,
+            fixed_by_column,
             result: answer.word().to_owned(),
             failure: answer.failure(),
             conclusion,

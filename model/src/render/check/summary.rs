@@ -25,7 +25,7 @@ pub(crate) struct Summary<'a> {
     pub(super) outcome: &'a CheckResult,
     pub(super) answers: Vec<Answer<'a>>,
     verbose: bool,
-    bugs: Vec<Compared<'a>>,
+    pub(super) bugs: Vec<Compared<'a>>,
     /// The designs that share their bounds, and so a table.
     tables: Vec<Vec<&'a Run>>,
     /// The runs that are only counted by protocol.
