@@ -66,7 +66,8 @@ def expectation_lists(old: Path) -> None:
 def question_file(old: Path) -> None:
     if not passes(old, HERE / "ed8d5f1/question.yaml"):
         require_corrected("48a14de", {("question.yaml", "untested")}, "this question's result changed")
-    if not all(verdict["as_expected"] for verdict in json.loads((old / "question.json").read_text())["verdicts"]):
+    verdicts = json.loads((old / "question.json").read_text())["verdicts"]
+    if [verdict["property"] for verdict in verdicts if "path" in verdict] != ["S4"]:
         sys.exit("ed8d5f1/question.yaml has other verdicts")
 
 

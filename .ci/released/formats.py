@@ -127,14 +127,19 @@ def exports(old: Path, model: Path, conformance: Path) -> None:
         sys.exit("the saved path no longer has its steps")
 
 
-def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
-    """The release's built-in stories give the results that they expect, and its saved histories take the same steps."""
+def stories(release: str, old: Path, model: Path) -> None:
+    """The release's built-in stories give the results that they expect."""
     changed = set()
     for story in sorted(old.glob("model/stories/*.yaml")):
         run(old, model, "check", story, "--json=story.json", codes=(0, 1))
         if json.loads((old / "story.json").read_text())["exit_code"]:
-            changed.add((f"stories/{story.name}", STORIES.name))
-    require_corrected(STORIES.name, changed, "these stories' results changed")
+            changed.add((f"stories/{story.name}", release))
+    require_corrected(release, changed, "these stories' results changed")
+
+
+def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
+    """The release's saved histories take the same steps."""
+    stories(STORIES.name, old, model)
     run(old, model, "check", STORIES / "questions/impossible-step.yaml", "--json=story.json")
     require_keys(STORIES / "story.json", old / "story.json")
     repeat: list[str | Path] = [conformance, "test", "--target=reference", "--saved-only"]
@@ -145,7 +150,7 @@ def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
 
 def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
     """The saved history still tells a wrong coordinator from a right one, and the report of `test` keeps its keys."""
-    run(old, model, "check", "model/stories")
+    stories(PROMISES.name, old, model)
     right = old / "conformance/drivers/python/coordinator.py"
     (old / "wrong.py").write_text(right.read_text().replace("<= member.epoch:", "== member.epoch:"))
     saved: list[str | Path] = [conformance, "test", PROMISES / "history-promise.yaml", "--saved-only"]
@@ -158,7 +163,7 @@ def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
 
 def exported_bugs(release: str, old: Path, model: Path, conformance: Path) -> None:
     """The regression tests that `export BUG` wrote still match the model, and still tell each bug from its fix."""
-    run(old, model, "check", "model/stories")
+    stories(release, old, model)
     shutil.unpack_archive(HERE / release / "exported.tar.xz", folder := old / "exported")
     bugs = [twin.name.removesuffix("-twin.yaml") for twin in sorted(folder.glob("*/bugs/*-twin.yaml"))]
     report = run(old, model, "export", *bugs, f"--directory={folder}", "--check", codes=(0, 1))
