@@ -22,6 +22,7 @@ export_traces() { fencepost-model export --check >/dev/null || fencepost-model e
 step fencepost-model check --bless --matrix model/matrix --format summary
 step "$bin/examples/record" presence claims paths
 step export_traces
+step python3 conformance/stories/write.py
 step "$bin/examples/write_schema"
 step cargo test --quiet --release --workspace --test fixtures -- --include-ignored
 step python3 .ci/checks/route.py --bless

@@ -41,12 +41,16 @@ def report_of_a_test(old: Path, conformance: Path) -> None:
 
 
 def list_with_responses(old: Path, conformance: Path) -> None:
-    """The list accepts the responses whose checksums it has, and no others. It also knows what the driver declares."""
+    """The list names an earlier release's histories. An update keeps its reasons, and it then accepts only its responses."""
     test: list[str | Path] = [conformance, "test", wrong_target(old, REFUSES_OLDER_EPOCHS), "--count=3", "--out=saved"]
-    run(old, *test, f"--expect={SAMPLES}/list.yaml")
-    text = (SAMPLES / "list.yaml").read_text()
+    migrated = old / "migrated.yaml"
+    migrated.write_text((SAMPLES / "list.yaml").read_text())
+    run(old, *test, "--expect=migrated.yaml", codes=(0, 3))
+    run(old, *test, "--expect=migrated.yaml", "--update-expect")
+    run(old, *test, "--expect=migrated.yaml")
+    text = migrated.read_text()
     (old / "other-responses.yaml").write_text(re.sub(r"=[0-9a-f]{8}", "=00000000", text))
-    run(old, *test, "--expect=other-responses.yaml", codes=(1, 3))
+    run(old, *test, "--expect=other-responses.yaml", codes=(1,))
     (old / "other-driver.yaml").write_text(text.replace("- timers", "- cluster"))
     run(old, *test, "--expect=other-driver.yaml", codes=(3,))
 

@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 """Plant each mistake of a round in its implementation, and count those that the default `test` catches.
 
-A run with fewer seeds plays a part of the default run, so each mistake gets those first. The script fails if a right
-implementation does not pass, or if the mistakes that pass are not those under `harmless` and `not_judged` in the
-round's file. The latter can harm a client, so they count as missed.
+The script fails if a right implementation does not pass, or if the mistakes that pass are not those under `harmless`
+and `not_judged` in the round's file. The latter can harm a client, so they count as missed.
 """
 
 import argparse
@@ -33,10 +32,9 @@ def test(code: str, *options: str) -> subprocess.CompletedProcess[str]:
 
 def first_failure(code: str) -> str | None:
     """Returns the first line of the report, or None if the default run passes."""
-    for options in (["--count", "3"], ["--count", "20"], []):
-        result = test(code, *options)
-        if result.returncode == 1:
-            return result.stdout.splitlines()[0]
+    result = test(code, "--fail-fast")
+    if result.returncode == 1:
+        return result.stdout.splitlines()[0]
     if result.returncode != 0:
         sys.exit(result.stdout + result.stderr)
     return None

@@ -25,6 +25,8 @@ class Replica:
         self.lowest_cut = len(self.log)
 
     def apply(self, record: Json) -> None:
+        # A follower may have lost records while it was outside the ISR.
+        self.matched = {peer: end for peer, end in self.matched.items() if peer in self.isr}
         if record["leader_epoch"] > self.epoch:
             self.leader, self.epoch = record["leader"], record["leader_epoch"]
             self.epoch_start = len(self.log)
@@ -174,6 +176,5 @@ def reset(configure: Json) -> Perform:
     return Cluster(configure).perform
 
 
-serve(
-    "pushing", "replication", ["cluster", "convergence", "high_watermarks", "restart", "power_loss", "network"], reset
-)
+FEATURES = ["cluster", "convergence", "high_watermarks", "restart", "power_loss", "network", "late_responses"]
+serve("pushing", "replication", FEATURES, reset)

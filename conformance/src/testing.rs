@@ -55,6 +55,7 @@ pub mod judges {
     };
     pub use crate::judges::coordinator::history::{Partition, Topic};
     pub use crate::judges::coordinator::members::Known;
+    pub use crate::judges::planted::first_broken_promise;
     pub use crate::judges::sequences::judged;
     pub use crate::judges::traces::runner::{Judge, Options, run_with_stream};
 }

@@ -141,8 +141,8 @@ def mistakes_in_implementations() -> Iterator[Passage]:
     text = f"of fencepost {first['fencepost']} caught **{caught} of the {harmful}** mistakes that can harm a client"
     yield Passage(JUDGES, r"of fencepost \S+ caught \*\*.+? \(\d+%\)", f"{text} ({caught / harmful:.0%})")
     version = observations.read("mistakes")["round-5"]["fencepost"]
-    text = f"With those, fencepost {version} caught {harmful - len(not_judged)}."
-    yield Passage(JUDGES, r"With those, fencepost .+? caught \d+\.", text)
+    text = f"With histories for the misses, fencepost {version} caught {harmful - len(not_judged)}."
+    yield Passage(JUDGES, r"With histories for the misses, fencepost .+? caught \d+\.", text)
     yield Passage(README, r"`test` \[\d+ of \d+", f"`test` [{caught} of {harmful}")
 
 

@@ -47,7 +47,7 @@ class Member:
         while True:
             try:
                 self.poll()
-                if self.buffer and self.process(self.buffer.pop(0)) == "close":
+                if (self.process(self.buffer.pop(0)) if self.buffer else self.idle()) == "close":
                     return self.close()
             except ConnectionError as error:
                 self.recover(error)
@@ -75,6 +75,10 @@ class Member:
         self.is_busy = False
         self.store(record)
         return order.strip()
+
+    def idle(self) -> str:
+        """A scenario can also close a consumer that has no record."""
+        return (os.read(0, 100).decode() or sys.exit()).strip() if select.select([0], [], [], 0)[0] else ""
 
     def work_in_background(self) -> None:
         self.heartbeat()

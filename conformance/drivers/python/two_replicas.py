@@ -67,17 +67,16 @@ class Replica:
         return {"epoch": self.epoch, "log": self.log, "committed": self.high_watermark, "positions": self.positions}
 
     def receive(self, name: str, sender: str, message: Json) -> Json | None:
-        """Handles a request or a response, which may be late or repeated. Returns the response to a request."""
+        """Handles a request or a response, which may be late. Returns the response to a request."""
         if message["epoch"] != self.epoch:  # KIP-320
             return None
         peer = Replica()
         peer.log, peer.high_watermark = list(map(tuple, message["log"])), message["committed"]
         peer.positions = message["positions"]
-        if "request" not in message:
+        if "is_response" not in message:
             peer.fetch(sender, self)
-            return self.message() | {"request": message["log"]}
-        if self.log == list(map(tuple, message["request"])):  # Otherwise a later response has overtaken this one.
-            self.fetch(name, peer)
+            return self.message() | {"is_response": True}
+        self.fetch(name, peer)
         return None
 
     def show(self, message: Json | None) -> Json:

@@ -1,7 +1,7 @@
 //! Presents the log to the replayer. It shows responses but no state, and skips whatever the log lacks.
 
 use fencepost_conformance::target::{
-    Action, Answered, Fault, Hello, Input, Kind, PROTOCOL_VERSION, Prepared, Ready, Reply, Reset, Target,
+    Action, Answered, Fault, Hello, Input, Kind, Prepared, Ready, Reply, Reset, Target,
 };
 use fencepost_fixtures::compaction::{Answer, Append, Compaction, Configure, LogRecord, Operation};
 use fencepost_fixtures::{KafkaError, Protocol};
@@ -43,15 +43,10 @@ impl LogTarget {
 impl Target<Compaction> for LogTarget {
     fn hello(&mut self) -> Result<Hello, Fault> {
         Ok(Hello {
-            protocol_version: PROTOCOL_VERSION,
-            name: "compacting log".to_owned(),
             version: "1".to_owned(),
             protocols: [Protocol::Compaction].into(),
-            variants: Vec::new(),
             kinds: [Kind::Wire].into(),
-            features: [].into(),
-            unseen: [].into(),
-            first_epoch: 1,
+            ..Hello::named("compacting log")
         })
     }
 

@@ -37,6 +37,8 @@ pub const SCOPES: [Scope; 3] = [
             IN_TRANSACTION[1],
             it::UNISSUED_EPOCH,
             it::NO_EPOCH,
+            it::EMPTY_GROUP_COMMIT,
+            it::PARTITION_ADDED,
             it::FAIL_OVER,
             it::FAIL_OVER_OF_EMPTY_GROUP,
             it::FAIL_OVER_IN_REVOCATION,
@@ -44,9 +46,9 @@ pub const SCOPES: [Scope; 3] = [
             AFTER_FAIL_OVER[0],
             AFTER_FAIL_OVER[1],
         ],
-        not_judged: "static and classic members, patterns, changes of topics, rebalance timeouts, delayed heartbeats with \
+        not_judged: "static and classic members, patterns, deleted topics, rebalance timeouts, delayed heartbeats with \
                      the current epoch or a subscription, fetches with a stale epoch, which partitions of a stable \
-                     fetch wait for a transaction, an administrator's commits for an empty group, error codes and balance",
+                     fetch wait for a transaction, error codes and balance",
     },
     Scope {
         protocol: Protocol::Replication,
@@ -60,12 +62,14 @@ pub const SCOPES: [Scope; 3] = [
             it::STALE_AT_FOLLOWER,
             it::ISR_SHRUNK,
             it::ISR_EXPANDED,
+            it::JOINED_BEHIND,
+            it::LATE_RESPONSE,
             it::RESTARTED,
             it::POWER_LOSS,
         ],
-        not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, a follower that joins the ISR \
-                     without the whole log, metadata out of order, an old high watermark that a crash restores after \
-                     an unclean election, responses to producers, and a crash in the middle of an operation",
+        not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, an old high watermark that a \
+                     crash restores after an unclean election, responses to producers, and a crash in the middle of an \
+                     operation",
     },
     Scope {
         protocol: Protocol::Compaction,
@@ -83,7 +87,7 @@ pub const SCOPES: [Scope; 3] = [
             log::RESTART_IN_EVERY_RETENTION,
         ],
         not_judged: "files, the dirty ratio, segment retention, followers, how soon a record with a future timestamp \
-                     goes, the lag under `log_append_time`, and a crash in the middle of a cleaning",
+                     goes, and a crash in the middle of a cleaning",
     },
 ];
 

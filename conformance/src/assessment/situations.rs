@@ -25,6 +25,8 @@ pub(crate) const RESPONSE_LOST: &str = "a lost response to a heartbeat";
 pub(crate) const HEARTBEAT_REPEATED: &str = "an old heartbeat that arrives again";
 pub(crate) const UNISSUED_EPOCH: &str = "a commit with an epoch that its sender never had";
 pub(crate) const NO_EPOCH: &str = "an administrator's commit without an epoch";
+pub(crate) const EMPTY_GROUP_COMMIT: &str = "an administrator's commit for an empty group";
+pub(crate) const PARTITION_ADDED: &str = "a new partition";
 pub(crate) const FAIL_OVER: &str = "a fail-over";
 pub(crate) const FAIL_OVER_OF_EMPTY_GROUP: &str = "a fail-over after all members have gone";
 pub(crate) const FAIL_OVER_IN_REVOCATION: &str = "a fail-over during a revocation";
@@ -49,5 +51,7 @@ pub(crate) const STALE_AT_FOLLOWER: &str = "a message from an earlier leader epo
 pub(crate) const STALE_MESSAGES: [&str; 2] = [STALE_AT_LEADER, STALE_AT_FOLLOWER];
 pub(crate) const ISR_SHRUNK: &str = "a follower that leaves the ISR";
 pub(crate) const ISR_EXPANDED: &str = "a follower that joins the ISR";
+pub(crate) const JOINED_BEHIND: &str = "a follower that joins the ISR without the leader's newest records";
+pub(crate) const LATE_RESPONSE: &str = "a response that arrives twice or after its time-out";
 /// The outcome of the bug that KIP-101 fixed.
 pub(crate) const LOST_IN_RESTART: &str = "a restart removes a record that the replica must keep";

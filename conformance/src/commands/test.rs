@@ -67,6 +67,9 @@ pub(super) struct TestArgs {
     /// Number of seeds per judge [default: it depends on the judge]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..), help_heading = "Judges")]
     count: Option<u64>,
+    /// End the run after the first failure that --allow and --expect do not accept
+    #[arg(long, conflicts_with = "update_expect", help_heading = "Judges")]
+    fail_fast: bool,
     /// The folder for the history of each broken promise
     #[arg(long, value_name = "DIR", default_value = ".", help_heading = "Reports")]
     out: PathBuf,
@@ -95,6 +98,7 @@ pub(super) fn test(arguments: &TestArgs) -> Conclusion {
         seed: arguments.seed,
         count: arguments.count,
         jobs: arguments.jobs.map(usize::from),
+        fails_fast: arguments.fail_fast,
         out: &arguments.out,
         list: report.list_file(),
         flags: arguments.flags(),

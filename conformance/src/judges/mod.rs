@@ -4,22 +4,37 @@
 //! |---|---|
 //! | the basic checks of a driver | `smoke` |
 //! | the responses in a trace | `traces` |
-//! | random sequences, and the promises of a log | `sequences` |
+//! | random sequences, whose responses come from the reference | `sequences` |
 //! | the histories of a coordinator | `coordinator` |
+//! | the histories of a log, and the traces of one with its own cleaner | `log` |
 //! | the histories of replicas, without and with a network | `replicas`, `faults` |
 //!
-//! A *history* lists intentions, and never a response. A step that is impossible does nothing, so every part of a history
-//! is a history, it runs on any implementation, and shrinking is deletion. Each kind of history has a [`Judge`]. `run`
-//! plays many, `shrink` shortens one, `file` saves it, and `venue` has the terms on which they are judged.
+//! A [`History`] lists intentions, and never a response. A step that cannot run is left out, so every part of a history is
+//! a history, it runs on any implementation, and shrinking is deletion. Each kind of history has a [`Judge`].
+//!
+//! | Subject | File |
+//! |---|---|
+//! | a history, and the steps that could not run | `history` |
+//! | choosing among the steps that are possible now | `swarm` |
+//! | playing the histories of all judges in turns | `campaign` |
+//! | adding up what they have shown | `tally` |
+//! | shortening a history, saving it, and playing it again | `shrink`, `file`, `repeat` |
+//! | the terms on which histories are judged | `venue` |
 
+pub(crate) mod campaign;
 pub(crate) mod coordinator;
 mod faults;
 pub(crate) mod file;
+mod history;
+pub(crate) mod log;
+pub(crate) mod planted;
+mod repeat;
 pub(crate) mod replicas;
-mod run;
 pub(crate) mod sequences;
 mod shrink;
 pub(crate) mod smoke;
+mod swarm;
+mod tally;
 pub(crate) mod traces;
 mod venue;
 
@@ -32,17 +47,19 @@ use fencepost_fixtures::yaml::YamlError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use self::campaign::Campaign;
 use self::coordinator::Coordinator;
 use self::faults::Faults;
 use self::file::Saved;
+use self::history::{History, Obstacle};
+use self::log::judge::Log;
 use self::replicas::Replicas;
 use self::venue::Stage;
 pub(crate) use self::venue::{Excuses, Venue};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::fuzz::Workload;
-use crate::replay::harms::{Digest, Harms};
-use crate::saving::Output;
+use crate::replay::harms::{Digest, Harms, history_name};
 use crate::subjects::Instances;
 use crate::targets::{Fault, Feature, Hello};
 
@@ -50,9 +67,9 @@ use crate::targets::{Fault, Feature, Hello};
 const INTERNAL_ERROR: &str = "a request fails with an internal error";
 
 /// Generates and judges the histories of one protocol.
-pub(crate) trait Judge {
+pub(crate) trait Judge: 'static {
     /// One entry of a saved history: a map with one key.
-    type Step: Clone + Send + Sync + Serialize + DeserializeOwned;
+    type Step: Clone + PartialEq + Send + Sync + Serialize + DeserializeOwned;
 
     const WORKLOAD: Workload;
     /// It completes "the promises of ...".
@@ -66,14 +83,18 @@ pub(crate) trait Judge {
     /// The bugs that the histories can find, and rule out.
     const BUG_TESTS: &'static [BugTest];
 
-    /// The histories that precede the random ones. A run with a lower `--count` than the default is only a sample.
-    fn planned(_hello: &Hello, _is_sample: bool) -> Planned<Self::Step> {
-        Planned { histories: Vec::new(), scope: None }
+    /// False if the greeting rules out the situation that the promise is about.
+    fn applies(_promise: &str, _hello: &Hello) -> bool {
+        true
     }
-    /// The histories of one seed. Users store seeds, so a history never changes, and new inputs go into a further one.
-    fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Self::Step>>;
+    /// The histories that every run plays first, by name.
+    fn scenarios() -> Vec<Named<Self::Step>> {
+        Vec::new()
+    }
+    /// The histories of one seed, by name. They do not depend on the target, which gets those whose features it declares.
+    fn generate(seed: u64) -> Vec<Named<Self::Step>>;
     /// Resets the target, and plays one history.
-    fn play(history: &[Self::Step], stage: &mut Stage<'_>) -> Result<Observed, Fault>;
+    fn play(history: &mut History<Self::Step>, stage: &mut Stage<'_>) -> Result<Observed, Fault>;
     /// The bugs of this design that the judge recognises.
     fn bugs(design: &Design) -> BTreeSet<&'static str>;
     /// True if this history, which breaks `promise`, would also test it after a repair.
@@ -82,23 +103,13 @@ pub(crate) trait Judge {
     fn abridge(promise: &str, example: &mut Example<Self::Step>, stage: &mut Stage<'_>) -> Result<(), Fault>;
 }
 
-/// The histories that a run plays whatever its seeds are.
-pub(crate) struct Planned<S> {
-    /// Expectation lists store their names.
-    histories: Vec<(String, Vec<S>)>,
-    /// What they cover, for the report.
-    scope: Option<String>,
-}
+/// A history with its name, which expectation lists store.
+type Named<S> = (String, History<S>);
 
-/// Each start with every sequence of 1 to `size` events after it. An event has one or more steps.
-fn extensions<S: Clone>(starts: Vec<Vec<S>>, events: &[Vec<S>], size: usize) -> Vec<Vec<S>> {
-    let longer = |histories: &Vec<Vec<S>>| {
-        Some(histories.iter().flat_map(|history| events.iter().map(|event| [&history[..], event].concat())).collect())
-    };
-    std::iter::successors(Some(starts), longer).skip(1).take(size).flatten().collect()
+/// Gives the histories of a seed their names.
+fn numbered<S>(seed: u64, histories: impl IntoIterator<Item = History<S>>) -> Vec<Named<S>> {
+    histories.into_iter().enumerate().map(|(index, history)| (history_name(seed, index), history)).collect()
 }
-
-type Seeds<'a> = &'a mut (dyn Iterator<Item = u64> + Send);
 
 /// A [`Judge`], without the type of its steps.
 #[derive(Clone, Copy)]
@@ -112,13 +123,13 @@ pub(crate) struct Mode {
     pub(crate) bugs: fn(&Design) -> BTreeSet<&'static str>,
     /// Parses the text of a saved history, and returns its length.
     parse: fn(&str) -> Result<usize, YamlError>,
-    pub(crate) random: fn(&Venue<'_>, &Instances<'_>, Seeds<'_>, bool, &mut Output<'_>) -> Judged,
+    start: fn(&Venue<'_>) -> Box<dyn Campaign>,
     pub(crate) repeat: fn(Venue<'_>, &Instances<'_>, &Saved) -> Judged,
 }
 
 impl Mode {
-    pub(crate) fn all() -> [Self; 3] {
-        [Self::of::<Coordinator>(), Self::of::<Replicas>(), Self::of::<Faults>()]
+    pub(crate) fn all() -> [Self; 4] {
+        [Self::of::<Coordinator>(), Self::of::<Log>(), Self::of::<Replicas>(), Self::of::<Faults>()]
     }
 
     pub(crate) fn of<J: Judge>() -> Self {
@@ -131,8 +142,8 @@ impl Mode {
             bug_tests: J::BUG_TESTS,
             bugs: J::bugs,
             parse: |text| file::steps::<J::Step>(text).map(|steps| steps.len()),
-            random: run::random::<J>,
-            repeat: run::repeat::<J>,
+            start: campaign::start::<J>,
+            repeat: repeat::repeat::<J>,
         }
     }
 
@@ -159,8 +170,6 @@ pub(crate) struct Observed {
     excused: BTreeMap<&'static str, &'static str>,
     /// What the target skipped, with its reason.
     skipped: BTreeSet<String>,
-    /// An allowed promise for which a step was left out.
-    left_out: Option<&'static str>,
     end: End,
     /// The longest time in which the group has converged.
     slowest: Duration,
@@ -183,7 +192,7 @@ enum End {
 pub(crate) struct Example<S> {
     /// The seed or the scenario that the history comes from.
     origin: String,
-    history: Vec<S>,
+    history: History<S>,
     breach: Breach,
     novelty: Novelty,
     /// See [`Judge::tests`].

@@ -1,11 +1,11 @@
 //! The terms on which histories are played and judged, and the stage on which one of them is played.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, OnceLock};
 use std::time::Duration;
 
-use super::{End, Judge, Observed};
+use super::{End, History, Judge, Observed};
 use crate::assessment::promises::BugTest;
 use crate::replay::harms::Harms;
 use crate::subjects::Instances;
@@ -32,6 +32,8 @@ pub(crate) struct Venue<'a> {
     pub(crate) live: Option<Live>,
     pub(crate) cancelled: &'a AtomicBool,
     pub(crate) pace: Mutex<Pace>,
+    /// Whether a coordinator with the feature `targets` assigns partitions without them, once a history has needed that.
+    pub(crate) has_own_assignor: OnceLock<bool>,
 }
 
 /// The breaches that do not fail a run.
@@ -114,7 +116,7 @@ impl Stage<'_> {
         full.min(SHORTEST_PATIENCE.max(pace.slowest * STALL_FACTOR))
     }
 
-    pub(super) fn play<J: Judge>(&mut self, history: &[J::Step]) -> Result<Observed, Fault> {
+    pub(super) fn play<J: Judge>(&mut self, history: &mut History<J::Step>) -> Result<Observed, Fault> {
         if self.venue.is_cancelled() {
             return Err(Fault::new(FaultKind::Interrupted, "the run was interrupted"));
         }

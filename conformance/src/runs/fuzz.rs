@@ -25,7 +25,7 @@ use crate::targets::{Feature, Hello};
 
 /// The default of `--count` for a comparison with the reference.
 const SEQUENCES: u64 = 1000;
-const OWN_CLEANER_SEEDS: u64 = 200;
+const OWN_CLEANER_SEEDS: u64 = 500;
 
 pub(crate) struct Request<'a> {
     /// Those that `--protocol` selects.
@@ -134,8 +134,7 @@ fn assess(request: &Request<'_>, mut plan: Plan, subject: &dyn Subject) -> Resul
         name: request.variant.to_owned(),
         design: plan.workloads[0].design(request.variant)?.stated,
         mutant: request.mutant,
-        is_thorough: false,
-        truncates: false,
+        accepts_fixed: false,
         cancelled: &cancelled,
     };
     let mut judged = Vec::new();

@@ -130,7 +130,7 @@ pub(crate) enum Step {
     Compact,
     /// Lets the application finish its record.
     Resume,
-    /// Lets the application finish its record, and tells it to close the consumer.
+    /// Tells the application to close the consumer, after the record that it is busy with.
     Close,
     /// Kills the program if it is running, and starts it again.
     Restart,
@@ -156,6 +156,8 @@ pub(crate) enum Step {
     CommitTransaction,
     /// Waits until the condition holds.
     Await(Condition),
+    /// Like `await`, but the client fails if the condition never holds.
+    Require(Condition),
     /// Waits at most 1.5 seconds for the condition, and then continues.
     Allow(Condition),
     /// Waits this many milliseconds, to give the client the chance to break a rule.

@@ -116,9 +116,11 @@ impl Checker {
                 self.is_busy = true;
             }
             Step::Compact => require(self.is_busy, "`compact` needs an earlier `busy`")?,
-            Step::Resume | Step::Close => {
-                require(std::mem::take(&mut self.is_busy), "`resume` and `close` need an earlier `busy`")?;
-                self.is_closed = matches!(step, Step::Close);
+            Step::Resume => require(std::mem::take(&mut self.is_busy), "`resume` needs an earlier `busy`")?,
+            Step::Close => {
+                require(!self.is_closed, "`close` needs a running application")?;
+                self.is_busy = false;
+                self.is_closed = true;
             }
             Step::Restart => (self.is_busy, self.is_closed, self.holds) = (false, false, Vec::new()),
             Step::Settle(_) => require(!self.is_busy && !self.is_closed, "`settle` needs a running application")?,
@@ -127,7 +129,10 @@ impl Checker {
                 require(!self.holds.contains(&selector.request), "this kind of request is already held")?;
                 self.holds.push(selector.request);
             }
-            Step::Deliver(kind) | Step::Await(Condition::Held(kind)) | Step::Allow(Condition::Held(kind)) => {
+            Step::Deliver(kind)
+            | Step::Await(Condition::Held(kind))
+            | Step::Require(Condition::Held(kind))
+            | Step::Allow(Condition::Held(kind)) => {
                 require(self.holds.contains(&kind), &format!("no earlier step holds `{kind}`"))?;
                 self.holds.retain(|held| *held != kind || !matches!(step, Step::Deliver(_)));
             }
@@ -137,7 +142,9 @@ impl Checker {
                     && fault.effect == Effect::Error(InjectedError::NotCoordinator);
                 require(!is_impossible, "Kafka never returns NOT_COORDINATOR for `find_coordinator`")?;
             }
-            Step::Await(Condition::Exited) => require(self.is_closed, "`exited` needs an earlier `close`")?,
+            Step::Await(Condition::Exited) | Step::Require(Condition::Exited) => {
+                require(self.is_closed, "`exited` needs an earlier `close`")?;
+            }
             Step::BeginTransaction(_) => self.has_transaction = true,
             Step::CommitTransaction => require(std::mem::take(&mut self.has_transaction), "no transaction is open")?,
             _ => {}
@@ -149,7 +156,10 @@ impl Checker {
 
 /// True if the client cannot act during this step.
 fn is_immediate(step: &Step) -> bool {
-    !matches!(step, Step::Settle(_) | Step::Await(_) | Step::Allow(_) | Step::Pause(_) | Step::Restart)
+    !matches!(
+        step,
+        Step::Settle(_) | Step::Await(_) | Step::Require(_) | Step::Allow(_) | Step::Pause(_) | Step::Restart
+    )
 }
 
 fn check_selector(Selector { request, partition }: Selector, holds_response: bool) -> Result<(), String> {

@@ -77,9 +77,10 @@ fn acting_on_a_stale_message_breaks_kip_320() {
 }
 
 #[test]
-fn a_breach_shows_the_content_of_each_late_message() {
+fn a_breach_shows_each_step_above_its_events_and_the_content_of_each_late_message() {
     let report = changed(REPLICAS, &[IGNORES_EPOCHS]).run(&format!("{TEST} {DRIVER}"), 1);
     assert_contains(&report, ", late: {\"");
+    assert_contains(&report, "  - elect: {leader: A}\n      the controller elects A in epoch 0\n");
 }
 
 #[test]
@@ -111,9 +112,10 @@ fn a_leader_may_push_its_records() {
 #[test]
 fn the_report_counts_each_situation_and_says_what_is_not_judged() {
     let report = changed(COORDINATOR, &[]).run(&format!("{TEST} --target 'python3 driver.py' --count 1 --verbose"), 0);
-    // The example skips every fail-over, and each of the three histories ends with one such commit.
+    // The example skips every fail-over, and most histories end with one such commit.
     assert_contains(&report, " 0  a fail-over\n");
-    assert_contains(&report, " 3  an administrator's commit without an epoch\n");
+    assert!(!report.contains(" 0  an administrator's commit without an epoch\n"), "{report}");
+    assert_contains(&report, "  an administrator's commit without an epoch\n");
     assert_contains(&report, "The promises of a coordinator do not judge static and classic members");
 }
 

@@ -18,6 +18,7 @@ mod flaws;
 mod fuzz;
 mod health;
 mod help_examples;
+mod histories;
 mod history;
 mod inputs;
 mod internals;

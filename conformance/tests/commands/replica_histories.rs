@@ -75,12 +75,13 @@ fn a_high_watermark_that_is_hidden_or_never_rises_is_not_tested() {
 }
 
 #[test]
-fn a_driver_with_two_replicas_is_judged_on_those_if_the_user_allows_it() {
+fn a_driver_with_two_replicas_is_judged_on_those_if_its_greeting_says_so() {
     for replicas in ["dict(A=Replica(), B=Replica())", "dict(A=Replica(), B=(b := Replica()), C=b)"] {
         let sandbox = example_with(&[("{name: Replica() for name in names}", replicas)]);
-        // Nothing but the user's word tells such a driver from one whose third replica is wrong.
+        // Nothing but its greeting tells such a driver from one whose third replica is wrong.
         sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'; test $? -ne 0"), 0);
-        sandbox.run(&format!("{TEST} --count 5 --allow third-replica,follows-minority-leader"), 0);
+        sandbox.write("driver.py", &sandbox.read("driver.py").replace("HELLO |= {", "HELLO |= {'replicas': 2, "));
+        sandbox.run(&format!("{TEST} --count 5"), 0);
     }
 }
 

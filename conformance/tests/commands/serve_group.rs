@@ -150,6 +150,18 @@ fn a_users_scenario_is_played_and_a_race_that_does_not_happen_is_not_reached() {
 }
 
 #[test]
+fn a_scenario_can_close_an_idle_member_and_require_that_it_leaves() {
+    let sandbox = Sandbox::new();
+    sandbox.write("idle.yaml", "{id: mine/idle, title: An idle member closes, steps: [close, require: left]}");
+    for (class, exit) in [("Member", 0), ("type('Stays', (Member,), {'close': lambda _: None})", 1)] {
+        sandbox.write("mine.py", &format!("from member import Member\n{class}('eager').run()\n"));
+        let line = "PYTHONPATH=\"$CRATE/clients/wrong\" fencepost-conformance serve --group idle.yaml --step-timeout 3 -- python3 -B mine.py";
+        let report = sandbox.run(line, exit);
+        assert_eq!(report.contains("the client did not leave the group"), exit == 1, "{report}");
+    }
+}
+
+#[test]
 fn a_program_that_exits_after_an_injected_error_is_restarted() {
     let sandbox = Sandbox::new();
     let report = sandbox

@@ -75,7 +75,7 @@ fn an_entry_accepts_only_its_own_harms_in_its_own_histories() {
     assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags} --seed 1"), 1), "(KIP-1251)\" in history 1");
     // This one also refuses the current epoch.
     sandbox.write("wrong.py", &COORDINATOR.replace(STRICT.0, "< member.epoch:"));
-    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 1), "is refused\" in history empty-group, 0");
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 1), "is refused\" in history empty-group, ");
 }
 
 #[test]

@@ -57,7 +57,7 @@ fn replicas() -> String {
 /// Commits what one follower has, once that includes a record of the leader's own epoch.
 fn raft() -> String {
     let rule = format!("end if (end := {FASTEST}) and self.log[end - 1][1] == self.epoch else 0");
-    replicas().replace(COMMIT_RULE, &rule)
+    replicas().replace(COMMIT_RULE, &rule).replace("HELLO |= {", "HELLO |= {'commit_rule': 'majority', ")
 }
 
 /// Runs `test`, and returns the KIP's entry in the JSON report and its line in the text.
@@ -107,11 +107,12 @@ fn a_high_watermark_is_judged_before_the_first_request_and_by_the_third_replica(
 }
 
 #[test]
-fn only_the_user_allows_a_leader_to_commit_by_rafts_rule() {
+fn only_the_greeting_lets_a_leader_commit_by_rafts_rule() {
     let sandbox = with_mistake(&raft(), (FASTEST, "len(self.log)"));
     sandbox.write("h.yaml", "promise: high-watermark-safe\nsteps: [elect: {leader: A}, produce: 1, follow: B]");
-    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 1);
-    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT} --allow follows-minority-leader"), 0);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 0);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG}"), 1);
+    sandbox.write("wrong.py", &raft().replace("'majority'", "'isr'"));
     sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG} --allow follows-minority-leader"), 1);
 }
 
@@ -134,33 +135,14 @@ fn no_release_excuses_a_history_that_names_a_bug() {
 
 #[test]
 #[ignore = "runs in the release pass"]
-fn a_saved_sequence_fails_again_on_a_target_with_variants_and_other_traces_keep_their_result() {
-    let (sandbox, reference) = (Sandbox::new(), "--target reference");
-    // Kafka's last stable offset is stuck in this seed, so a tombstone never expires. That says nothing about KIP-534.
-    let (entry, _) =
-        kip(&sandbox, &format!("{reference} --protocol compaction --seed 32 --count 1 --out saved"), 1, "KIP-534");
-    assert_eq!(entry["result"], "not_tested");
-    let fixed = target("delete-horizon-repaired", &json!({}));
-    assert_fails_again(&sandbox, reference, &fixed);
-    sandbox.run("sed 's/ (saved by [^)]*)//' saved/*-reads-are-exact-32.yaml > other.yaml", 0);
-    sandbox.run(&format!("{TEST} other.yaml --saved-only {reference}"), 0);
-}
-
-#[test]
-#[ignore = "runs in the release pass"]
 fn a_saved_sequence_fails_again_under_a_release() {
-    let own_cleaner = json!({ "protocols": ["compaction"], "kinds": ["wire"], "unseen": ["cleaner"] });
     let group = json!({ "protocols": ["fencing"], "kinds": ["wire"] });
-    for (wrong, right, hello, seeds) in [
-        ("kafka-4.4", "delete-horizon-repaired", own_cleaner, "--seed 32 --count 1"),
-        ("kafka-4.4+granted-at-once", "kafka-4.4", group, "--count 10"),
-    ] {
-        let sandbox = Sandbox::new();
-        let [wrong, right] = [wrong, right].map(|design| target(design, &hello) + " --compatible-with 4.4.0");
-        sandbox.run(&format!("{TEST} {wrong} {seeds} --out saved"), 1);
-        sandbox.run("grep -l ^schema saved/*", 0);
-        assert_fails_again(&sandbox, &wrong, &right);
-    }
+    let sandbox = Sandbox::new();
+    let [wrong, right] =
+        ["kafka-4.4+granted-at-once", "kafka-4.4"].map(|design| target(design, &group) + " --compatible-with 4.4.0");
+    sandbox.run(&format!("{TEST} {wrong} --count 10 --out saved"), 1);
+    sandbox.run("grep -l ^schema saved/*", 0);
+    assert_fails_again(&sandbox, &wrong, &right);
 }
 
 #[test]
@@ -199,12 +181,7 @@ fn kip_1251_is_partial_without_one_of_its_parts() {
 #[ignore = "runs in the release pass"]
 fn the_other_kips_are_partial_without_one_of_their_parts() {
     assert_kept(REPLICAS, "--count 5", "KIP-279", None);
-    assert_kept(
-        &raft(),
-        "--count 40 --allow follows-minority-leader,follows-unclean-leader",
-        "KIP-279",
-        Some("an unclean election"),
-    );
+    assert_kept(&raft(), "--count 40", "KIP-279", Some("an unclean election"));
     assert_kept(LOG, "--count 1", "KIP-534", Some("a marker's retention"));
     for (design, hello, flags, name, part) in [
         ("kafka-4.4", json!({ "protocols": ["replication"], "kinds": ["function"] }), "", "KIP-279", "truncation"),

@@ -1,4 +1,4 @@
-"""A driver for a log whose cleaner is unlike Kafka's. It has no batches, offset map or counters.
+"""A driver for a log whose cleaner is unlike Kafka's. It has no offset map or counters.
 
 Each argument adds a trait. These are correct: `eager` also cleans the active segment, `lazy` works in every third
 cleaning, `slow` removes one record per cleaning, `late` keeps a tombstone at its horizon, `whole-seconds` rounds a
@@ -25,6 +25,8 @@ class Record:
     value: str | None
     time: int
     transaction: str | None
+    # The offset after its batch.
+    batch_end: int
     # The offset of its marker, or its own if it is in no transaction.
     decided_at: int
     is_aborted: bool = False
@@ -38,6 +40,7 @@ class Log:
             raise NotImplementedError
         self.now, self.retention = settings["now_ms"], settings["delete_retention_ms"]
         self.lag = settings.get("min_compaction_lag_ms", 0)
+        self.has_append_times = settings.get("timestamp_type") == "log_append_time"
         self.records: list[Record] = []
         self.end = self.rolled = self.replicated = self.cleanings = 0
 
@@ -49,8 +52,9 @@ class Log:
             raise NotImplementedError
         first, self.end = self.end, self.end + len(batch["records"])
         for offset, it in enumerate(batch["records"], first):
-            time, decided_at = it.get("timestamp_ms", self.now), sys.maxsize if transaction else offset
-            self.records.append(Record(offset, it["key"], it["value"], time, transaction, decided_at))
+            time = self.now if self.has_append_times else it.get("timestamp_ms", self.now)
+            decided_at = sys.maxsize if transaction else offset
+            self.records.append(Record(offset, it["key"], it["value"], time, transaction, self.end, decided_at))
         return {"first": first, "last": self.end - 1}
 
     def end_transaction(self, marker: Json) -> Json:
@@ -64,7 +68,7 @@ class Log:
     def truncate(self, offset: int) -> None:
         if "truncates" not in TRAITS:
             raise NotImplementedError
-        self.records = [it for it in self.records if it.offset < offset]
+        self.records = [it for it in self.records if it.batch_end <= offset]
         for it in self.records:
             if it.ended and it.decided_at >= offset:
                 it.transaction, it.decided_at, it.is_aborted = it.ended, sys.maxsize, False

@@ -16,15 +16,10 @@ struct Toy;
 impl Target<Fencing> for Toy {
     fn hello(&mut self) -> Result<Hello, Fault> {
         Ok(Hello {
-            protocol_version: PROTOCOL_VERSION,
-            name: "toy".to_owned(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             protocols: BTreeSet::from([Protocol::Fencing]),
-            variants: Vec::new(),
             kinds: BTreeSet::from([Kind::Function]),
-            features: BTreeSet::new(),
-            unseen: BTreeSet::new(),
-            first_epoch: 1,
+            ..Hello::named("toy")
         })
     }
 

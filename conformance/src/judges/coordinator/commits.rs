@@ -55,6 +55,8 @@ pub(super) struct Commits {
     pub(super) number: i64,
     /// Each commit that could be in flight, with the situation in which it was last delivered.
     pub(super) in_flight: BTreeMap<Commit, Option<Situation>>,
+    /// True if those commits arrive only when the history says so, and at its end.
+    pub(super) are_held: bool,
     /// The members that commit in transactions.
     transactional: BTreeSet<Name>,
     /// The operations with which an owner has succeeded. Until then, a refusal proves nothing.
@@ -63,8 +65,18 @@ pub(super) struct Commits {
 
 impl Commits {
     pub(super) fn new(sent: Sent) -> Self {
-        let (transactional, working) = (BTreeSet::new(), BTreeSet::new());
-        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working }
+        Self {
+            sent,
+            number: 0,
+            in_flight: BTreeMap::new(),
+            are_held: false,
+            transactional: BTreeSet::new(),
+            working: BTreeSet::new(),
+        }
+    }
+
+    pub(super) fn is_transactional(&self, member: Name) -> bool {
+        self.transactional.contains(&member)
     }
 
     /// Numbers the next commit. Returns `None` if this play leaves it out.
@@ -101,7 +113,8 @@ impl Group<'_> {
         })
     }
 
-    pub(super) fn deliver_commits(&mut self) -> Result<(), Stop> {
+    /// Notes the commits that the members could send now, and delivers those that are due unless they are held.
+    pub(super) fn end_step(&mut self) -> Result<(), Stop> {
         self.pass_step()?;
         for (&member, state) in self.members.iter().filter(|(_, it)| !it.client.owned.is_empty()) {
             let singles = state.client.owned.iter().map(|(&partition, &grant)| [(partition, grant)].into());
@@ -109,6 +122,11 @@ impl Group<'_> {
                 self.commits.in_flight.entry(Commit { member, epoch: state.client.epoch, partitions }).or_default();
             }
         }
+        if self.commits.are_held { Ok(()) } else { self.deliver_commits() }
+    }
+
+    /// Delivers each commit whose situation has changed since it last arrived.
+    pub(super) fn deliver_commits(&mut self) -> Result<(), Stop> {
         let is_due = |(commit, last): (&Commit, &Option<Situation>)| {
             self.situation(commit).filter(|now| last.as_ref() != Some(now)).map(|now| (commit.clone(), now))
         };
@@ -135,9 +153,17 @@ impl Group<'_> {
         self.commit_all(member, Some(offset), false)
     }
 
-    fn commit_all(&mut self, member: Name, offset: Option<i64>, aborts: bool) -> Result<(), Stop> {
+    fn commit_of(&self, member: Name) -> Commit {
         let client = &self.members[&member].client;
-        let commit = Commit { member, epoch: client.epoch, partitions: client.owned.clone() };
+        Commit { member, epoch: client.epoch, partitions: client.owned.clone() }
+    }
+
+    pub(super) fn can_judge_commit_of(&self, member: Name) -> bool {
+        self.situation(&self.commit_of(member)).is_some()
+    }
+
+    fn commit_all(&mut self, member: Name, offset: Option<i64>, aborts: bool) -> Result<(), Stop> {
+        let commit = self.commit_of(member);
         if commit.partitions.is_empty() || self.situation(&commit).is_none() {
             return Ok(());
         }

@@ -10,12 +10,13 @@ use serde_json::{Value, json};
 use strum::VariantArray as _;
 
 use super::commits::{Commits, Sent};
-use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topics_of};
+use super::draw::Draw;
+use super::history::{Assignment, Name, Partition, Step, Topic, Topics, partitions, topics_of};
 use super::members::Member;
 use super::offsets::{Inputs, Offsets};
 use super::{CONVERGES, MEMBER_STAYS, OWNER_ACCEPTED, STORED};
 use crate::assessment::situations;
-use crate::judges::{End, Excuses, INTERNAL_ERROR, Observed, Stage};
+use crate::judges::{End, Excuses, History, INTERNAL_ERROR, Observed, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::replayable::Replayable as _;
 use crate::replay::replayer::is_internal_error;
@@ -52,7 +53,9 @@ pub(super) struct Group<'a> {
     coordinator: Box<dyn Target<Fencing> + 'a>,
     id: TraceId,
     configure: Configure,
-    pub(super) features: &'a BTreeSet<Feature>,
+    /// The features of the history.
+    pub(super) features: BTreeSet<Feature>,
+    pub(super) first_topics: Topics,
     pub(super) excuses: &'a Excuses,
     pub(super) live: Option<Live>,
     /// The promise for which the history is shrunk, or was saved.
@@ -77,7 +80,49 @@ pub(super) struct Group<'a> {
     pub(super) outcome: PlayedGroup,
 }
 
-pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: Inputs) -> Result<PlayedGroup, Fault> {
+/// Who decides which member gets a partition.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Assignor {
+    Coordinator,
+    /// The history's `target` steps do. Until then, the first member gets everything.
+    History,
+    /// The judge spreads the partitions, because the coordinator has only a scripted assignor.
+    Judge,
+}
+
+pub(super) fn play(
+    history: &mut History<Step>,
+    stage: &mut Stage<'_>,
+    sent: Sent,
+    inputs: Inputs,
+) -> Result<PlayedGroup, Fault> {
+    let assignor = if history.features.contains(&Feature::Targets) {
+        Assignor::History
+    } else if stage.venue.hello.features.contains(&Feature::Targets) && !has_own_assignor(stage)? {
+        Assignor::Judge
+    } else {
+        Assignor::Coordinator
+    };
+    play_with(assignor, history, stage, sent, inputs)
+}
+
+/// True if a lone member gets a partition without a `target`.
+fn has_own_assignor(stage: &mut Stage<'_>) -> Result<bool, Fault> {
+    if let Some(known) = stage.venue.has_own_assignor.get() {
+        return Ok(*known);
+    }
+    let mut history = History::new([], vec![Step::Join(Name::A)]);
+    let played = play_with(Assignor::Coordinator, &mut history, stage, Sent::All, Inputs::Constant)?.played;
+    Ok(*stage.venue.has_own_assignor.get_or_init(|| played.has(OWNER_ACCEPTED)))
+}
+
+fn play_with(
+    assignor: Assignor,
+    history: &mut History<Step>,
+    stage: &mut Stage<'_>,
+    sent: Sent,
+    inputs: Inputs,
+) -> Result<PlayedGroup, Fault> {
     let refused = |why: String| {
         Ok(PlayedGroup { played: Observed { end: End::Refused(why), ..Observed::default() }, ..PlayedGroup::default() })
     };
@@ -90,27 +135,44 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
         0 => "fencing/fuzz/history".to_owned(),
         number => format!("fencing/fuzz/history-{number}"),
     };
-    let (id, topics) = (id.parse().expect("a valid id"), topics_of(history));
+    let id = id.parse().expect("a valid id");
+    let topics = topics_of(&history.steps);
     let configure = json::from_value(&json!({ "topics": topics })).expect("a valid configuration");
     let reset = Reset { trace: &id, configure: &configure, settings: stage.venue.settings };
     if let Ready::Skipped(why) = coordinator.reset(&reset)? {
         return refused(why);
     }
-    let (partitions, topics): (_, BTreeSet<_>) = (partitions(&topics), topics.into_keys().collect());
+    let partitions = partitions(&topics);
+    let first_topics = topics;
+    let topics: BTreeSet<_> = first_topics.keys().copied().collect();
+    let mut preferences = BTreeMap::new();
+    let mut names = Name::VARIANTS.to_vec();
+    for partition in &partitions {
+        preferences.insert(*partition, names.clone());
+        if assignor == Assignor::Judge {
+            names.rotate_left(1);
+        }
+    }
     let mut group = Group {
         coordinator,
         id,
         configure,
-        features: &hello.features,
+        features: history
+            .features
+            .iter()
+            .copied()
+            .chain((assignor == Assignor::Judge).then_some(Feature::Targets))
+            .collect(),
+        first_topics,
         excuses: &stage.venue.excuses,
         live: stage.venue.live,
         focus: stage.progress.focus,
         patience,
         members: Name::VARIANTS.iter().map(|name| (*name, Member::new(topics.clone()))).collect(),
-        preferences: partitions.iter().map(|partition| (*partition, Name::VARIANTS.to_vec())).collect(),
+        preferences,
         topics,
         partitions,
-        target: hello.features.contains(&Feature::Targets).then(Assignment::new),
+        target: (assignor != Assignor::Coordinator).then(Assignment::new),
         grants: Vec::new(),
         fail_overs: 0,
         steps_begun: 0,
@@ -120,9 +182,9 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
         exchanges: Vec::new(),
         outcome: PlayedGroup::default(),
     };
-    let end = history.iter().enumerate().try_for_each(|(index, step)| group.step(index, step));
+    let end = group.all(history);
     let is_last = end.is_ok();
-    group.outcome.played.unjudged = history.len() - group.steps_begun;
+    group.outcome.played.unjudged = history.steps_left();
     group.outcome.played.end = match end.and_then(|()| group.finish()) {
         Ok(()) => End::Complete,
         Err(Stop::Over) => End::Early,
@@ -135,12 +197,24 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: 
 }
 
 impl Group<'_> {
-    fn step(&mut self, index: usize, step: &Step) -> Result<(), Stop> {
-        self.steps_begun += 1;
+    fn all(&mut self, history: &mut History<Step>) -> Result<(), Stop> {
+        let mut draw = Draw::of(history);
+        while let Some(step) = history.begin_step_or(|| draw.as_mut()?.step(self)) {
+            self.steps_begun += 1;
+            match self.obstacle(&step) {
+                Some(obstacle) => history.note_idle(obstacle),
+                None => self.step(&step)?,
+            }
+            self.end_step()?;
+        }
+        Ok(())
+    }
+
+    fn step(&mut self, step: &Step) -> Result<(), Stop> {
         match *step {
             Step::Join(name) => self.join(name)?,
             Step::Heartbeat(name) | Step::FullHeartbeat(name) if !self.members[&name].has_joined() => {
-                self.outcome.joins.push((index, name));
+                self.outcome.joins.push((self.steps_begun - 1, name));
                 self.join(name)?;
             }
             Step::Heartbeat(name) => self.heartbeat(name, false)?,
@@ -153,7 +227,6 @@ impl Group<'_> {
             Step::Release(it) => self.member(it.member).release_one(it.skip),
             Step::LateHeartbeat(it) => self.late_heartbeat(it.member, it.skip)?,
             Step::LateReport(name) => self.late_report(name)?,
-            Step::Subscribe(ref it) if it.topics.is_disjoint(&self.topics) => {}
             Step::Subscribe(ref it) => self.member(it.member).topics = &it.topics & &self.topics,
             Step::Unsubscribe(name) => self.member(name).topics.clear(),
             Step::Topics(_) => {}
@@ -165,8 +238,29 @@ impl Group<'_> {
             Step::Target(ref moves) => self.prefer(moves),
             Step::FailOver(_) => self.fail_over()?,
             Step::Settle(_) => self.settle()?,
+            Step::AdminCommit(_) => self.commit_for_empty_group()?,
+            Step::HoldCommits(_) => self.commits.are_held = true,
+            Step::DeliverCommits(_) => self.deliver_commits()?,
+            Step::AddPartition(topic) => self.add_partition(topic)?,
         }
-        self.deliver_commits()
+        Ok(())
+    }
+
+    pub(super) fn partition_count(&self, topic: Topic) -> u8 {
+        self.partitions.iter().rfind(|partition| partition.topic == topic).map_or(0, |last| last.index + 1)
+    }
+
+    fn add_partition(&mut self, topic: Topic) -> Result<(), Stop> {
+        let added = Partition { topic, index: self.partition_count(topic) };
+        let count = |other: Topic| self.partition_count(other) + u8::from(other == topic);
+        let counts = json!(self.topics.iter().map(|other| (*other, count(*other))).collect::<BTreeMap<_, _>>());
+        if self.cause("topics", CONVERGES, &counts)? {
+            self.configure.topics = json::from_value(&counts).expect("valid topics");
+            self.partitions.insert(self.partitions.partition_point(|other| *other < added), added);
+            self.preferences.insert(added, Name::VARIANTS.to_vec());
+            self.count(situations::PARTITION_ADDED);
+        }
+        Ok(())
     }
 
     fn fail_over(&mut self) -> Result<(), Stop> {
@@ -185,6 +279,7 @@ impl Group<'_> {
 
     fn finish(&mut self) -> Result<(), Stop> {
         self.settle()?;
+        self.deliver_commits()?;
         self.end_transactions(usize::MAX)?;
         self.send_intruders()
     }
@@ -252,7 +347,7 @@ impl Group<'_> {
     ) -> Result<Response, Stop> {
         let is_required = self.is_required(operation);
         let played = &mut self.outcome.played;
-        let answered = if let Some(feature) = Fencing::operation_lacks(&request, &self.configure, self.features) {
+        let answered = if let Some(feature) = Fencing::operation_lacks(&request, &self.configure, &self.features) {
             Answered::Skipped(format!("it lacks the feature `{feature}`"))
         } else {
             played.operations += 1;

@@ -84,7 +84,7 @@ pub(super) fn partitions(topics: &Topics) -> Vec<Partition> {
 }
 
 /// Users keep their histories, so no step may change its meaning. docs/reference/promises.md describes each.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Step {
     Join(Name),
@@ -106,10 +106,14 @@ pub(crate) enum Step {
     LateHeartbeat(Selection),
     LateReport(Name),
     CommitOffset(ChosenOffset),
+    AdminCommit(Nothing),
+    HoldCommits(Nothing),
+    DeliverCommits(Nothing),
+    AddPartition(Topic),
 }
 
 /// One of a member's revoked partitions or old heartbeats. The count wraps around.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a map with `member` and `skip`")]
 pub(crate) struct Selection {
     pub(super) member: Name,
@@ -117,20 +121,20 @@ pub(crate) struct Selection {
     pub(super) skip: usize,
 }
 
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a map with `member` and `offset`")]
 pub(crate) struct ChosenOffset {
     pub(super) member: Name,
     pub(super) offset: u64,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a map with `member` and `topics`")]
 pub(crate) struct Subscription {
     pub(super) member: Name,
     pub(super) topics: BTreeSet<Topic>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "an empty map")]
 pub(crate) struct Nothing {}

@@ -8,31 +8,39 @@ use serde_json::json;
 
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partitions};
+use super::members::Member;
 use crate::assessment::situations::HEARTBEAT_REPEATED;
 
-impl Group<'_> {
-    /// `skip` counts back from the newest heartbeat that qualifies.
-    pub(super) fn late_heartbeat(&mut self, name: Name, skip: usize) -> Result<(), Stop> {
-        let member = &self.members[&name];
-        let mut old: Vec<_> =
-            member.client.sent.iter().rev().filter(|(epoch, _)| *epoch < member.client.epoch).collect();
+/// A heartbeat's epoch, and its owned partitions if it has that field.
+type Sent = (i32, Option<Partitions>);
+
+impl Member {
+    /// The heartbeats that can arrive again. Those with owned partitions come first, and among them the newest.
+    pub(super) fn old_heartbeats(&self) -> Vec<&Sent> {
+        let mut old: Vec<_> = self.client.sent.iter().rev().filter(|(epoch, _)| *epoch < self.client.epoch).collect();
         old.sort_by_key(|(_, owned)| owned.is_none());
-        let chosen = skip.checked_rem(old.len()).map(|index| old[index].clone());
-        chosen.map_or(Ok(()), |(epoch, owned)| self.arrive_late(name, epoch, owned))
+        old
     }
 
-    /// The member has sent this heartbeat after it received new partitions, and before it took them up.
+    /// A heartbeat that the member could have sent after it received new partitions, and before it took them up.
+    pub(super) fn old_report(&self) -> Option<Sent> {
+        let (epoch, owned) = self.client.before_grants.iter().rfind(|(epoch, _)| *epoch < self.client.epoch)?;
+        Some((*epoch, Some(owned.clone())))
+    }
+}
+
+impl Group<'_> {
+    pub(super) fn late_heartbeat(&mut self, name: Name, skip: usize) -> Result<(), Stop> {
+        let old = self.members[&name].old_heartbeats();
+        self.arrive_late(name, old[skip % old.len()].clone())
+    }
+
     pub(super) fn late_report(&mut self, name: Name) -> Result<(), Stop> {
-        let client = &self.members[&name].client;
-        let newest = client.before_grants.iter().rfind(|(epoch, _)| *epoch < client.epoch).cloned();
-        newest.map_or(Ok(()), |(epoch, owned)| self.arrive_late(name, epoch, Some(owned)))
+        self.arrive_late(name, self.members[&name].old_report().expect("the step has no obstacle"))
     }
 
-    fn arrive_late(&mut self, name: Name, epoch: i32, owned: Option<Partitions>) -> Result<(), Stop> {
+    fn arrive_late(&mut self, name: Name, (epoch, owned): Sent) -> Result<(), Stop> {
         let member = &self.members[&name];
-        if !member.known.is_member {
-            return Ok(());
-        }
         let before = member.known.clone();
         let held = member.client.owned.keys().copied();
         let mut omitted: Partitions =

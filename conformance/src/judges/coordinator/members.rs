@@ -79,13 +79,15 @@ impl Member {
         self.client.owned.retain(|partition, _| self.client.assigned.contains(partition));
     }
 
+    /// The partitions that it knows it must give up.
+    pub(super) fn revoked(&self) -> Vec<Partition> {
+        self.client.owned.keys().copied().filter(|it| !self.client.assigned.contains(it)).collect()
+    }
+
     /// Gives up one of the revoked partitions.
     pub(super) fn release_one(&mut self, skip: usize) {
-        let revoked: Vec<_> =
-            self.client.owned.keys().copied().filter(|it| !self.client.assigned.contains(it)).collect();
-        if let Some(index) = skip.checked_rem(revoked.len()) {
-            self.client.owned.remove(&revoked[index]);
-        }
+        let revoked = self.revoked();
+        self.client.owned.remove(&revoked[skip % revoked.len()]);
     }
 }
 
@@ -235,9 +237,6 @@ impl Group<'_> {
     }
 
     pub(super) fn leave(&mut self, name: Name) -> Result<(), Stop> {
-        if !self.members[&name].has_joined() {
-            return Ok(());
-        }
         // A coordinator may compute the next assignment while it removes the member.
         let was_member = std::mem::take(&mut self.member(name).known.is_member);
         self.assign()?;
@@ -274,9 +273,7 @@ impl Group<'_> {
     }
 
     pub(super) fn expire(&mut self, name: Name) -> Result<(), Stop> {
-        if !std::mem::take(&mut self.member(name).known.is_member) {
-            return Ok(());
-        }
+        self.member(name).known.is_member = false;
         self.assign()?;
         self.member(name).known.is_member =
             !self.cause("expire", MEMBER_STAYS, &json!({ "timer": "session", "member": name }))?;
@@ -301,7 +298,7 @@ impl Group<'_> {
             for &name in &live {
                 self.member(name).release();
                 self.heartbeat(name, false)?;
-                self.deliver_commits()?;
+                self.end_step()?;
             }
             let is_quiet = before == snapshot(self);
             if is_quiet && was_quiet && self.exchanges.len() == shown + live.len() {

@@ -5,9 +5,9 @@
 //!
 //! | Subject | File |
 //! |---|---|
-//! | the steps | `history` |
-//! | all short histories | `scenarios` |
-//! | the random histories | `generate` |
+//! | the steps, and when each can run | `history`, `guards` |
+//! | the written histories | `scenarios` |
+//! | the random histories | `draw` |
 //! | one play, and its requests | `group` |
 //! | `one-owner`, `member-stays`, `converges` | `members` |
 //! | a heartbeat that arrives again | `late` |
@@ -17,9 +17,10 @@
 //! | the causes of Kafka's own zombie commits | `findings` |
 
 mod commits;
+mod draw;
 pub(crate) mod findings;
-mod generate;
 mod group;
+mod guards;
 pub(crate) mod history;
 mod intruders;
 mod late;
@@ -36,7 +37,7 @@ use self::findings::{REJOIN, SECOND_REVOCATION, SMALLER_SUBSCRIPTION};
 use self::history::Step;
 use self::offsets::Inputs;
 use super::shrink::minimize;
-use super::{End, Example, Judge, Observed, Planned, Stage, Venue};
+use super::{End, Example, History, Judge, Named, Observed, Stage, Venue, numbered};
 use crate::assessment::kips::Criterion;
 use crate::assessment::kips::KIP_1251;
 use crate::assessment::promises::{BugTest, Promise};
@@ -44,7 +45,7 @@ use crate::assessment::situations::{
     AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED, OLDER_ZOMBIE_REFUSED,
 };
 use crate::fuzz::Workload;
-use crate::targets::{Fault, Feature, Hello};
+use crate::targets::{Fault, Feature};
 
 const ONE_OWNER: &str = "one-owner";
 const FORMER_OWNER_REFUSED: &str = "former-owner-refused";
@@ -56,9 +57,6 @@ pub(super) const CONVERGES: &str = "converges";
 /// The outcome of the bug that KIP-1251 fixed: the sender is a member, and its epoch has risen since.
 const OLDER_OWNER_REFUSED: &str = "an owner's commit was refused after its member epoch had risen";
 
-/// The most events in the histories that a run plays all of. A run with a lower `--count` plays none of them.
-const SHORT_SIZE: usize = 2;
-
 pub(crate) struct Coordinator;
 
 impl Judge for Coordinator {
@@ -67,7 +65,7 @@ impl Judge for Coordinator {
     const WORKLOAD: Workload = Workload::Fencing;
     const SUBJECT: &'static str = "fencing";
     const FEATURES: &'static [Feature] = &[];
-    const COUNT: u64 = 140;
+    const COUNT: u64 = 120;
     const PROMISES: &'static [Promise] = &[
         Promise::required(ONE_OWNER, "a partition that moves between two members of the group"),
         Promise::required(FORMER_OWNER_REFUSED, "an accepted `commit`, and a partition that moves to another member"),
@@ -90,35 +88,26 @@ impl Judge for Coordinator {
         BugTest { bug: REJOIN, promise: FORMER_OWNER_REFUSED, exposed_in: &[REJOIN] },
     ];
 
-    fn planned(hello: &Hello, is_sample: bool) -> Planned<Step> {
-        let short = scenarios::short(if is_sample { 0 } else { SHORT_SIZE }, &hello.features);
-        let scope = (!is_sample).then(|| {
-            format!("all {} short histories with up to {SHORT_SIZE} events while a partition moves", short.len())
-        });
-        let short = short.into_iter().enumerate().map(|(index, steps)| (format!("short-{index}"), steps));
-        let own = ("empty-group".to_owned(), scenarios::empty_at_fail_over());
-        Planned { histories: std::iter::once(own).chain(short).collect(), scope }
+    fn scenarios() -> Vec<Named<Step>> {
+        scenarios::all()
     }
 
-    fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
-        let features = &hello.features;
-        let transactional = features.contains(&Feature::Transactions).then(|| generate::transactional(seed, features));
-        [generate::plain(seed, features), generate::varied(seed, features)].into_iter().chain(transactional).collect()
+    fn generate(seed: u64) -> Vec<Named<Step>> {
+        numbered(seed, draw::histories(seed))
     }
 
-    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
-        let play = |stage: &mut Stage<'_>, inputs| group::play(history, stage, Sent::All, inputs).map(|it| it.played);
+    fn play(history: &mut History<Step>, stage: &mut Stage<'_>) -> Result<Observed, Fault> {
         if !stage.progress.is_saved {
-            return play(stage, Inputs::Varied);
+            return Ok(group::play(history, stage, Sent::All, Inputs::Varied)?.played);
         }
         // A file does not say with which inputs it has failed, so it must pass with both.
-        let constant = play(stage, Inputs::Constant)?;
+        let constant = group::play(&mut history.rewound(), stage, Sent::All, Inputs::Constant)?.played;
         let is_judged =
             |promise: &&str| stage.progress.focus.is_none_or(|it| it == *promise) && !stage.venue.allows(promise);
         if matches!(constant.end, End::Refused(_) | End::Dropped(_)) || constant.breaches.keys().any(is_judged) {
             return Ok(constant);
         }
-        let mut varied = play(stage, Inputs::Varied)?;
+        let mut varied = group::play(history, stage, Sent::All, Inputs::Varied)?.played;
         varied.add(constant);
         Ok(varied)
     }
@@ -132,16 +121,20 @@ impl Judge for Coordinator {
     }
 
     fn abridge(promise: &str, example: &mut Example<Step>, stage: &mut Stage<'_>) -> Result<(), Fault> {
-        let whole = group::play(&example.history, stage, Sent::All, Inputs::Varied)?;
+        let whole = group::play(&mut example.history.rewound(), stage, Sent::All, Inputs::Varied)?;
         let Some(&last) = whole.commits_before.get(promise) else { return Ok(()) };
         for (index, member) in whole.joins {
-            example.history[index] = Step::Join(member);
+            example.history.steps[index] = Step::Join(member);
         }
         let is_listed = example.breach.is_listed;
-        minimize(&mut (1..=last).collect(), &mut example.breach, |numbers: &[i64]| {
-            let sent = Sent::Only { numbers: numbers.to_vec(), fetches: promise == STORED };
-            let breach = group::play(&example.history, stage, sent, Inputs::Varied)?.played.breaches.remove(promise);
-            Ok(breach.filter(|it| is_listed || !it.is_listed))
+        minimize((1..=last).collect(), |numbers: Vec<i64>| {
+            let sent = Sent::Only { numbers: numbers.clone(), fetches: promise == STORED };
+            let mut played = group::play(&mut example.history.rewound(), stage, sent, Inputs::Varied)?.played;
+            let Some(breach) = played.breaches.remove(promise).filter(|it| is_listed || !it.is_listed) else {
+                return Ok(None);
+            };
+            example.breach = breach;
+            Ok(Some(numbers))
         })
     }
 }

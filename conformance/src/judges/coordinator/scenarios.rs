@@ -1,58 +1,43 @@
-//! The histories that every run plays before the random ones.
-
-use std::collections::BTreeSet;
+//! The histories that every run plays first. With them, even one seed tests each promise and each part of KIP-1251.
 
 use super::history::Name::{A, B, C};
-use super::history::{Name, Nothing, Selection, Step, topics};
-use crate::judges::extensions;
+use super::history::{Nothing, Partition, Step, Topic, topics};
+use crate::judges::{History, Named};
 use crate::targets::Feature;
 
+const SETTLE: Step = Step::Settle(Nothing {});
+const FAIL_OVER: Step = Step::FailOver(Nothing {});
+
+pub(super) fn all() -> Vec<Named<Step>> {
+    let all = [
+        ("empty-group", History::new([], empty_at_fail_over())),
+        ("hand-over", History::new([], hand_over(Step::Commit(A), Step::Leave(B)))),
+        (
+            "hand-over-in-transactions",
+            History::new([Feature::Transactions], hand_over(Step::TxnCommit(A), Step::Leave(B))),
+        ),
+        ("hand-over-by-expiry", History::new([Feature::Timers], hand_over(Step::Commit(A), Step::Expire(B)))),
+        ("second-revocation", History::new([Feature::Targets], second_revocation())),
+    ];
+    all.into_iter().map(|(name, history)| (name.to_owned(), history)).collect()
+}
+
 /// The group is empty at each fail-over. Its offsets must survive, and so must whatever fences its former members.
-pub(super) fn empty_at_fail_over() -> Vec<Step> {
-    let term = |name| {
-        [Step::Join(name), Step::Settle(Nothing {}), Step::Commit(name), Step::Leave(name), Step::FailOver(Nothing {})]
-    };
+fn empty_at_fail_over() -> Vec<Step> {
+    let term = |name| [Step::Join(name), SETTLE, Step::Commit(name), Step::Leave(name), FAIL_OVER];
     [A, B].into_iter().flat_map(term).chain([Step::Join(A)]).collect()
 }
 
-/// `owner` is asked to give partitions to `other`.
-fn in_revocation(counts: [u8; 3], [owner, other]: [Name; 2]) -> Vec<Step> {
-    let (heartbeat, join) = (Step::Heartbeat, Step::Join);
-    vec![Step::Topics(topics(counts)), join(owner), heartbeat(owner), join(other), heartbeat(owner)]
+/// `a` keeps some partitions while others move to `b` and `c`, and then `b` goes.
+fn hand_over(commit: Step, departure: Step) -> Vec<Step> {
+    let first = [Step::Join(A), SETTLE, commit, Step::Join(B), SETTLE, Step::TimeOut(A), Step::Heartbeat(A)];
+    first.into_iter().chain([FAIL_OVER, Step::Join(C), SETTLE, departure]).collect()
 }
 
-/// `owner` is about to get the partitions of `other`.
-fn before_grant([owner, other]: [Name; 2]) -> Vec<Step> {
-    vec![Step::Join(owner), Step::Join(other), Step::Settle(Nothing {}), Step::Leave(other)]
-}
-
-fn events([owner, other]: [Name; 2], features: &BTreeSet<Feature>) -> Vec<Vec<Step>> {
-    let heartbeat = Step::Heartbeat;
-    let mut events = vec![
-        vec![Step::Join(owner)],
-        vec![heartbeat(owner)],
-        vec![Step::Reconcile(owner), heartbeat(owner)],
-        vec![Step::Reconcile(owner), Step::TimeOut(owner)],
-        vec![Step::Unsubscribe(owner), heartbeat(owner)],
-        vec![Step::LateHeartbeat(Selection { member: owner, skip: 0 }), heartbeat(other)],
-        vec![Step::LateReport(owner), heartbeat(other)],
-        vec![Step::Leave(owner)],
-        vec![heartbeat(other)],
-        vec![Step::Leave(other)],
-        vec![Step::Join(C)],
-        vec![Step::FailOver(Nothing {})],
-    ];
-    events.extend(features.contains(&Feature::Timers).then(|| vec![Step::Expire(owner)]));
-    events
-}
-
-/// Every sequence of up to `size` events while a partition moves.
-///
-/// An assignor decides who loses a partition, so each member is the first owner once. With one partition, the loser
-/// keeps nothing, and so has no reason to report again. With two topics, one can end without a subscriber.
-pub(super) fn short(size: usize, features: &BTreeSet<Feature>) -> Vec<Vec<Step>> {
-    let revocations = [([1, 0, 0], [A, B]), ([1, 0, 0], [B, A]), ([2, 1, 0], [B, A])];
-    let starts = revocations.map(|(counts, members)| (in_revocation(counts, members), members));
-    let starts = starts.into_iter().chain([(before_grant([A, B]), [A, B])]);
-    starts.flat_map(|(start, members)| extensions(vec![start], &events(members, features), size)).collect()
+/// `a` is asked for a second partition in the response to its release of the first.
+fn second_revocation() -> Vec<Step> {
+    let move_to_b = |index| Step::Target([(Partition { topic: Topic::T, index }, B)].into());
+    let start = [Step::Topics(topics([3, 0, 0])), Step::Join(A), SETTLE, Step::Join(B)];
+    let revocations = [move_to_b(0), Step::Heartbeat(A), Step::Reconcile(A), move_to_b(1), Step::Heartbeat(A)];
+    start.into_iter().chain(revocations).chain([Step::Heartbeat(B)]).collect()
 }

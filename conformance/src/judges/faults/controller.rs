@@ -1,8 +1,8 @@
 //! The controller of a history: its elections, its changes of the ISR, its late metadata, and the restarts.
 //!
 //! It keeps Kafka's conditions for a safe record, or else notes that they have ended. So a leader's own ISR always
-//! contains the controller's, a follower joins only with the leader's whole log, and a replica that has lost records
-//! leaves the ISR. For a design that commits by majority, it elects only as Raft would.
+//! contains the controller's, and a replica that has lost records leaves the ISR. `guards` has the conditions of
+//! each step.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,10 +10,9 @@ use fencepost_fixtures::replication::{Follow, Operation, Start};
 
 use super::history::Replica;
 use super::play::{Play, Stop};
-use crate::assessment::situations::{COMMITTED, ISR_EXPANDED, ISR_SHRUNK, POWER_LOSS, RESTARTED};
-use crate::judges::Stage;
-use crate::judges::replicas::{MAJORITY, THIRD};
+use crate::assessment::situations::{COMMITTED, ISR_EXPANDED, ISR_SHRUNK, JOINED_BEHIND, POWER_LOSS, RESTARTED};
 use crate::protocols::replication::phrases;
+use crate::targets::{CommitRule, Hello};
 
 /// A partition record.
 #[derive(Clone, PartialEq, Eq)]
@@ -36,9 +35,10 @@ struct Applied {
 pub(super) struct Controller {
     /// The replicas that the driver runs.
     pub(super) replicas: BTreeSet<Replica>,
-    pub(super) by_majority: bool,
-    pub(super) elects_uncleanly: bool,
+    pub(super) rule: CommitRule,
     term: Option<Term>,
+    /// The records before `term`, the oldest first.
+    former_terms: Vec<Term>,
     applied: BTreeMap<Replica, Applied>,
     /// The followers that have caught up in the current epoch.
     caught_up: BTreeSet<Replica>,
@@ -47,17 +47,20 @@ pub(super) struct Controller {
 }
 
 impl Controller {
-    pub(super) fn new(stage: &Stage<'_>) -> Self {
-        let by_majority = stage.venue.allows(MAJORITY);
+    pub(super) fn new(hello: &Hello) -> Self {
         Self {
-            replicas: Replica::ALL.into_iter().filter(|it| *it != Replica::C || !stage.venue.allows(THIRD)).collect(),
-            by_majority,
-            elects_uncleanly: !by_majority && !stage.venue.allows(COMMITTED),
+            replicas: Replica::declared(hello),
+            rule: hello.commit_rule,
             term: None,
+            former_terms: Vec::new(),
             applied: BTreeMap::new(),
             caught_up: BTreeSet::new(),
             unclean_epoch: 0,
         }
+    }
+
+    pub(super) fn is_by_majority(&self) -> bool {
+        self.rule == CommitRule::Majority
     }
 
     pub(super) fn leader(&self) -> Option<Replica> {
@@ -85,6 +88,27 @@ impl Controller {
         self.term.as_ref().is_some_and(|term| self.epoch_of(replica) == Some(term.epoch))
     }
 
+    pub(super) fn knows_current_record(&self, replica: Replica) -> bool {
+        self.known_by(replica) == self.term.as_ref()
+    }
+
+    pub(super) fn has_had_metadata(&self, replica: Replica) -> bool {
+        self.applied.contains_key(&replica)
+    }
+
+    pub(super) fn is_in_isr(&self, replica: Replica) -> bool {
+        self.term.as_ref().is_some_and(|term| term.isr.contains(&replica))
+    }
+
+    pub(super) fn has_caught_up(&self, follower: Replica) -> bool {
+        self.caught_up.contains(&follower)
+    }
+
+    /// True if the replica has reason to begin an exchange: a follower may pull, and a leader may push.
+    pub(super) fn sends(&self, from: Replica, to: Replica) -> bool {
+        self.leader_of(from) == Some(to) || self.leads(from)
+    }
+
     pub(super) fn has_just_started_after_unclean_election(&self, replica: Replica) -> bool {
         self.unclean_epoch > 0 && self.known_by(replica).is_none()
     }
@@ -103,7 +127,7 @@ impl Controller {
     /// The replicas that must have every acknowledged record, because they lead or can be elected cleanly.
     pub(super) fn keepers(&self) -> BTreeSet<Replica> {
         match &self.term {
-            Some(term) if self.by_majority => [term.leader].into(),
+            Some(term) if self.is_by_majority() => [term.leader].into(),
             Some(term) => term.isr.clone(),
             None => BTreeSet::new(),
         }
@@ -119,40 +143,45 @@ impl Controller {
             Some(term) if term.leader == replica => format!("leads epoch {}", term.epoch),
             Some(term) => format!("follows {} in epoch {}", term.leader, term.epoch),
         };
-        let is_in_sync = self.term.as_ref().is_some_and(|term| term.isr.contains(&replica));
-        if is_in_sync { role + ", in the ISR" } else { role }
+        if self.is_in_isr(replica) { role + ", in the ISR" } else { role }
     }
 
     fn start_epoch(&mut self, leader: Replica, isr: BTreeSet<Replica>) -> i32 {
         let (epoch, partition_epoch) = self.term.as_ref().map_or((0, 0), |it| (it.epoch + 1, it.partition_epoch + 1));
-        self.term = Some(Term { leader, epoch, isr, partition_epoch });
+        self.former_terms.extend(self.term.replace(Term { leader, epoch, isr, partition_epoch }));
         self.caught_up.clear();
         epoch
     }
 
-    /// Returns false if nothing changes. A design that commits by majority has no use for an ISR.
-    fn change_isr(&mut self, follower: Replica, is_member: bool) -> bool {
-        let Some(term) = self.term.as_mut().filter(|term| term.leader != follower && !self.by_majority) else {
-            return false;
+    fn change_isr(&mut self, change: impl FnOnce(&mut BTreeSet<Replica>) -> bool) {
+        let term = self.term.as_mut().expect("there is a leader");
+        let before = term.clone();
+        if change(&mut term.isr) {
+            term.partition_epoch += 1;
+            self.former_terms.push(before);
+        }
+    }
+
+    /// The first record that the replica lacks. After a restart, a broker loads all records before it serves a partition.
+    fn next_record_of(&self, replica: Replica) -> Option<&Term> {
+        let former = match self.applied.get(&replica) {
+            None => self.former_terms.first(),
+            Some(applied) if applied.is_forgotten => None,
+            Some(applied) => self.former_terms.iter().find(|it| it.partition_epoch > applied.term.partition_epoch),
         };
-        let has_changed = if is_member { term.isr.insert(follower) } else { term.isr.remove(&follower) };
-        term.partition_epoch += i32::from(has_changed);
-        has_changed
+        former.or(self.term.as_ref())
     }
 }
 
 impl Play<'_> {
     pub(super) fn elect(&mut self, leader: Replica, without: &BTreeSet<Replica>, is_late: bool) -> Result<(), Stop> {
-        let Controller { replicas, term, .. } = &self.controller;
-        if !replicas.contains(&leader) {
-            return Ok(());
-        }
-        if self.controller.by_majority {
+        if self.controller.is_by_majority() {
             return self.elect_by_majority(leader);
         }
+        let Controller { replicas, term, .. } = &self.controller;
         let mut isr = term.as_ref().map_or(replicas, |term| &term.isr).clone();
         if !isr.contains(&leader) {
-            return if self.controller.elects_uncleanly { self.elect_uncleanly(leader) } else { Ok(()) };
+            return self.elect_uncleanly(leader);
         }
         isr.retain(|member| *member == leader || !without.contains(member));
         self.announce(leader, isr, "");
@@ -173,14 +202,9 @@ impl Play<'_> {
         self.learn(leader)
     }
 
-    /// The candidate has every entry that a majority may have, and one voter leaves the old epoch with it.
+    /// One voter leaves the old epoch with the candidate.
     fn elect_by_majority(&mut self, leader: Replica) -> Result<(), Stop> {
         let former = self.controller.leader().unwrap_or(leader);
-        let has = |record| self.record.seen(leader).log.contains(record) || !self.record.was_copied(record);
-        let is_eligible = self.controller.caught_up.contains(&leader) && self.record.seen(former).log.iter().all(has);
-        if former != leader && !is_eligible {
-            return Ok(());
-        }
         let others = self.controller.replicas.iter().copied().filter(|it| *it != leader);
         let voter = others.min_by_key(|it| *it == former).expect("there are two replicas");
         self.announce(leader, self.controller.replicas.clone(), "");
@@ -189,10 +213,15 @@ impl Play<'_> {
     }
 
     pub(super) fn learn(&mut self, replica: Replica) -> Result<(), Stop> {
+        self.apply(replica, self.controller.term.clone().expect("there is a leader"))
+    }
+
+    pub(super) fn learn_next(&mut self, replica: Replica) -> Result<(), Stop> {
+        self.apply(replica, self.controller.next_record_of(replica).expect("there is a leader").clone())
+    }
+
+    fn apply(&mut self, replica: Replica, term: Term) -> Result<(), Stop> {
         let controller = &mut self.controller;
-        let Some(term) = controller.term.clone().filter(|_| controller.replicas.contains(&replica)) else {
-            return Ok(());
-        };
         let known = controller.known_by(replica);
         if known == Some(&term) {
             return Ok(());
@@ -209,19 +238,16 @@ impl Play<'_> {
     }
 
     pub(super) fn shrink(&mut self, follower: Replica) {
-        if self.controller.change_isr(follower, false) {
-            self.events.push(format!("the controller removes {follower} from the ISR"));
-            self.played.count(ISR_SHRUNK);
-        }
+        self.controller.change_isr(|isr| isr.remove(&follower));
+        self.events.push(format!("the controller removes {follower} from the ISR"));
+        self.played.count(ISR_SHRUNK);
     }
 
     pub(super) fn expand(&mut self, follower: Replica) -> Result<(), Stop> {
-        let Some(leader) = self.controller.leader() else { return Ok(()) };
-        let is_in_sync = self.controller.is_current(leader)
-            && self.controller.is_current(follower)
-            && self.record.seen(follower).log == self.record.seen(leader).log;
-        if !(is_in_sync && self.controller.change_isr(follower, true)) {
-            return Ok(());
+        let leader = self.controller.leader().expect("there is a leader");
+        self.controller.change_isr(|isr| isr.insert(follower));
+        if self.record.seen(follower).log != self.record.seen(leader).log {
+            self.played.count(JOINED_BEHIND);
         }
         self.events.push(format!("the controller adds {follower} to the ISR"));
         self.played.count(ISR_EXPANDED);
@@ -232,10 +258,7 @@ impl Play<'_> {
     pub(super) fn restart(&mut self, replica: Replica, ending: &Operation, loses: u8) -> Result<(), Stop> {
         let keepers = self.controller.keepers();
         let is_last_keeper = keepers == [replica].into();
-        let is_impossible =
-            loses > 0 && (self.controller.by_majority || is_last_keeper && !self.controller.elects_uncleanly);
-        let Some(applied) = self.controller.applied.get_mut(&replica).filter(|_| !is_impossible) else { return Ok(()) };
-        applied.is_forgotten = true;
+        self.controller.applied.get_mut(&replica).expect("the replica has had metadata").is_forgotten = true;
         let keep = (loses > 0).then(|| (self.record.seen(replica).end() - i64::from(loses)).max(0));
         for operation in [ending, &Operation::Start(Start { keep, ..Start::default() })] {
             self.events.push(format!("{replica}: {}", phrases::operation(operation)));
@@ -258,11 +281,13 @@ impl Play<'_> {
             // Nobody keeps the records until the replica has shown which it has left.
             self.controller.term.as_mut().expect("there is a leader").isr.clear();
             self.inspect(replica)?;
+            self.controller.term.as_mut().expect("there is a leader").isr.insert(replica);
             return self.elect_uncleanly(replica);
         }
         match keepers.into_iter().find(|other| *other != replica).filter(|_| is_leader) {
             Some(successor) => self.elect(successor, &[replica].into(), false)?,
-            None => self.shrink(replica),
+            None if self.controller.is_in_isr(replica) => self.shrink(replica),
+            None => {}
         }
         self.inspect(replica)
     }

@@ -1,29 +1,29 @@
 //! Random histories that string whole incidents together. A mistake in what a replica keeps from one incident shows
-//! only in a later one, and single random steps seldom complete two. Users store seeds, so nothing here may change.
+//! only in a later one, and single random steps seldom complete two.
 
 use std::collections::BTreeSet;
 
 use super::history::{Replica, Step};
 use crate::fuzz::dice::{Dice, Limits, rolls};
-use crate::targets::Feature;
 
 const EPISODES: usize = 6;
 const WRITE: Step = Step::WRITE;
 
-/// The second history of every odd seed.
-pub(super) fn history(seed: u64, features: &BTreeSet<Feature>) -> Option<Vec<Step>> {
-    if seed.is_multiple_of(2) {
-        return None;
-    }
-    let (mut leader, mut limits) = (Replica::A, Limits::default());
+/// The number of ways in which a replica can end: none, a shutdown or a crash, or also a power loss.
+const ENDINGS: [usize; 4] = [3, 2, 3, 0];
+
+pub(super) fn history(seed: u64) -> Vec<Step> {
+    let endings = ENDINGS[usize::from(seed.to_le_bytes()[0] / 2) % ENDINGS.len()];
+    let mut leader = Replica::A;
+    let mut limits = Limits::default();
     let mut steps = vec![Step::elect(leader), WRITE, Step::CatchUp(Replica::B), Step::CatchUp(Replica::C)];
     for roll in &rolls(seed ^ (1 << 60), EPISODES) {
-        steps.extend(episode(&mut leader, features, &mut limits.dice(roll)));
+        steps.extend(episode(&mut leader, endings, &mut limits.dice(roll)));
     }
-    Some(steps)
+    steps
 }
 
-fn episode(leader: &mut Replica, features: &BTreeSet<Feature>, dice: &mut Dice<'_>) -> Vec<Step> {
+fn episode(leader: &mut Replica, endings: usize, dice: &mut Dice<'_>) -> Vec<Step> {
     use Step::{CatchUp, DeliverAll, Expand, Learn, Shrink};
     let old = *leader;
     let mut followers: Vec<_> = Replica::ALL.into_iter().filter(|it| *it != old).collect();
@@ -39,8 +39,7 @@ fn episode(leader: &mut Replica, features: &BTreeSet<Feature>, dice: &mut Dice<'
     let ending = |replica, dice: &mut Dice<'_>| {
         let loss = Step::PowerLoss { replica, loses: dice.pick(&[1, 2]) };
         let kinds = [Step::Restart(replica), Step::Crash(replica), loss];
-        let count = if features.contains(&Feature::PowerLoss) { 3 } else { 2 };
-        let step = features.contains(&Feature::Restart).then(|| dice.pick(&kinds[..count]));
+        let step = (endings > 0).then(|| dice.pick(&kinds[..endings]));
         step.into_iter().chain([Learn(replica)]).collect::<Vec<_>>()
     };
     match dice.below(9) {

@@ -1,10 +1,9 @@
-//! The random histories of replicas under faults. Users store seeds, so nothing here may change.
+//! The random histories of replicas under faults.
 
 use std::collections::BTreeSet;
 
 use super::history::{InFlight, Replica, Step};
 use crate::fuzz::dice::{Dice, Limits, rolls};
-use crate::targets::Feature;
 
 const LENGTHS: [usize; 4] = [15, 25, 25, LONGEST];
 const LONGEST: usize = 40;
@@ -51,8 +50,7 @@ impl Restarts {
 }
 
 impl Mix {
-    fn new(dice: &mut Dice<'_>, features: &BTreeSet<Feature>) -> Self {
-        let restarts = if features.contains(&Feature::Restart) { [0, 0, 2, 4] } else { [0; 4] };
+    fn new(dice: &mut Dice<'_>) -> Self {
         let weights = [
             (Kind::Elect, dice.pick(&[1, 3, 5])),
             (Kind::Learn, dice.pick(&[1, 4])),
@@ -62,37 +60,37 @@ impl Mix {
             (Kind::CatchUp, dice.pick(&[1, 4])),
             (Kind::InFlight, dice.pick(&[1, 4])),
             (Kind::Isr, dice.pick(&[0, 3])),
-            (Kind::Restart, dice.pick(&restarts)),
+            (Kind::Restart, dice.pick(&[0, 0, 2, 4])),
         ];
         Self {
             kinds: weights.into_iter().flat_map(|(kind, weight)| std::iter::repeat_n(kind, weight)).collect(),
             largest_batch: dice.pick(&[1, 1, 3]),
             restarts: if dice.one_in(3) { Restarts::Clean } else { Restarts::Crashes },
-            loses_power: dice.one_in(2) && features.contains(&Feature::PowerLoss),
+            loses_power: dice.one_in(2),
             stray_odds: 6,
         }
     }
 }
 
 /// The first history of a seed.
-pub(super) fn plain(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
-    history(seed ^ (1 << 62), features, |mix| mix)
+pub(super) fn plain(seed: u64) -> Vec<Step> {
+    history(seed ^ (1 << 62), |mix| mix)
 }
 
-/// The second history of every other seed. Its restarts are of both kinds, so that a crash finds what a clean shutdown
-/// has left, and former leaders often write and get messages.
-pub(super) fn unruly(seed: u64, features: &BTreeSet<Feature>) -> Option<Vec<Step>> {
+/// Its restarts are of both kinds, so that a crash finds what a clean shutdown has left, and former leaders often write and
+/// get messages.
+pub(super) fn unruly(seed: u64) -> Vec<Step> {
     let change = |mix| Mix { restarts: Restarts::Both, stray_odds: 2, largest_batch: 3, ..mix };
-    seed.is_multiple_of(2).then(|| history(seed ^ (1 << 61), features, change))
+    history(seed ^ (1 << 61), change)
 }
 
-fn history(seed: u64, features: &BTreeSet<Feature>, change: fn(Mix) -> Mix) -> Vec<Step> {
+fn history(seed: u64, change: fn(Mix) -> Mix) -> Vec<Step> {
     let rolls = rolls(seed, LONGEST + 1);
     let mut limits = Limits::default();
     let mut dice = limits.dice(&rolls[0]);
     let length = dice.pick(&LENGTHS);
     let mut leader = dice.pick(&Replica::ALL);
-    let mix = change(Mix::new(&mut dice, features));
+    let mix = change(Mix::new(&mut dice));
     let mut steps = vec![Step::elect(leader)];
     steps.extend(Replica::ALL.into_iter().filter(|it| *it != leader).map(Step::Learn));
     for roll in &rolls[1..=length] {
@@ -114,6 +112,7 @@ fn next(mix: &Mix, leader: &mut Replica, dice: &mut Dice<'_>) -> Vec<Step> {
                 Replica::ALL.into_iter().filter(|it| *it != any && dice.one_in(2)).map(Step::Learn).collect();
             [vec![Step::Elect { leader: any, without, late: dice.one_in(8) }], learners].concat()
         }
+        Kind::Learn if dice.one_in(3) => vec![Step::LearnNext(any)],
         Kind::Learn => vec![Step::Learn(any)],
         Kind::Write => vec![Step::Write { at: with, records: dice.pick(&[1, 2, 4][..mix.largest_batch]) }],
         Kind::Exchange => vec![Step::Exchange { follower, with, delay: None, duplicate: dice.one_in(4) }],
@@ -133,7 +132,11 @@ fn next(mix: &Mix, leader: &mut Replica, dice: &mut Dice<'_>) -> Vec<Step> {
                 Step::DeliverAll {},
             ])]
         }
-        Kind::Isr if dice.one_in(2) => vec![Step::CatchUp(follower), Step::Expand(follower)],
+        Kind::Isr if dice.one_in(2) => {
+            // With a write in between, the follower joins at the high watermark, and not at the log end.
+            let write = dice.one_in(2).then_some(Step::WRITE);
+            [Step::CatchUp(follower)].into_iter().chain(write).chain([Step::Expand(follower)]).collect()
+        }
         Kind::Isr => {
             [Step::Shrink(follower)].into_iter().chain(dice.one_in(2).then_some(Step::Learn(*leader))).collect()
         }

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::judges::History;
 pub(super) use crate::judges::replicas::Replica;
+use crate::targets::Feature;
 
 /// Users keep their histories, so no step may change its meaning. docs/reference/promises.md describes each.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +24,8 @@ pub(crate) enum Step {
     },
     /// The replica gets the controller's current record.
     Learn(Replica),
+    /// The replica gets only the first record that it lacks, as if its metadata lagged.
+    LearnNext(Replica),
     /// One batch goes to a replica that takes itself for the leader.
     Write {
         /// Default: the controller's leader.
@@ -53,7 +57,7 @@ pub(crate) enum Step {
     DeliverAll {},
     /// The controller removes a follower from the ISR. Nobody learns of that yet.
     Shrink(Replica),
-    /// A follower that has the leader's epoch and its whole log joins the ISR. The leader learns of that at once.
+    /// A follower that has reached the high watermark in the leader's epoch joins the ISR. The leader learns of that at once.
     Expand(Replica),
     /// A clean shutdown and a start. A leader is then elected again, in a new epoch.
     Restart(Replica),
@@ -87,13 +91,37 @@ impl Step {
     }
 
     /// The same step without its options.
-    pub(super) fn plain(&self) -> Self {
+    pub(super) fn plainer(&self) -> Vec<Self> {
         match *self {
-            Self::Elect { leader, .. } => Self::elect(leader),
-            Self::Write { at, .. } => Self::Write { at, records: 1 },
-            Self::Exchange { follower, with, delay, .. } => Self::Exchange { follower, with, delay, duplicate: false },
-            Self::Repeat(message) => Self::Deliver(message),
-            ref other => other.clone(),
+            Self::Elect { leader, .. } => vec![Self::elect(leader)],
+            Self::LearnNext(replica) => vec![Self::Learn(replica)],
+            Self::Write { at, .. } => vec![Self::Write { at, records: 1 }],
+            Self::Exchange { follower, with, delay, .. } => {
+                vec![Self::Exchange { follower, with, delay, duplicate: false }]
+            }
+            Self::Repeat(message) => vec![Self::Deliver(message)],
+            _ => Vec::new(),
         }
     }
+
+    fn features(&self) -> &'static [Feature] {
+        match self {
+            Self::Restart(_) | Self::Crash(_) => &[Feature::Restart],
+            Self::PowerLoss { .. } => &[Feature::Restart, Feature::PowerLoss],
+            _ => &[],
+        }
+    }
+}
+
+/// A history with the features that its steps need.
+pub(super) fn of(steps: Vec<Step>) -> History<Step> {
+    let features: Vec<_> = steps.iter().flat_map(Step::features).copied().collect();
+    History::new(features, steps)
+}
+
+/// The same on a network that also delivers a response twice, or after its request has timed out.
+pub(super) fn with_late_responses(steps: Vec<Step>) -> History<Step> {
+    let mut history = of(steps);
+    history.features.insert(Feature::LateResponses);
+    history
 }

@@ -5,8 +5,9 @@
 //!
 //! | Subject | File |
 //! |---|---|
-//! | the steps | `history` |
+//! | the steps, and when each can run | `history`, `guards` |
 //! | each KIP's scenario, and all short histories | `scenarios` |
+//! | the events of the checker's counterexamples | `counterexamples` |
 //! | the random histories | `generate`, `episodes` |
 //! | one play, and its breaches | `play` |
 //! | elections, the ISR and restarts | `controller` |
@@ -14,8 +15,10 @@
 //! | the acknowledged records | `record` |
 
 mod controller;
+mod counterexamples;
 mod episodes;
 mod generate;
+mod guards;
 mod history;
 mod network;
 mod play;
@@ -23,6 +26,7 @@ mod record;
 mod scenarios;
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use fencepost_bugs::design::Design;
 
@@ -30,12 +34,12 @@ use self::history::Step;
 use self::play::{Outcome, play};
 use super::replicas::Replicas;
 use super::shrink::simplify;
-use super::{Example, Judge, Observed, Planned, Stage, Venue};
+use super::{Example, History, Judge, Named, Observed, Stage, Venue, numbered};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Promise};
 use crate::assessment::situations::{LOST_IN_RESTART, STALE_MESSAGES};
 use crate::fuzz::Workload;
-use crate::targets::{Fault, Feature, Hello};
+use crate::targets::{Fault, Feature};
 
 const ACKNOWLEDGED: &str = "acknowledged-records-kept";
 const READABLE: &str = "only-committed-readable";
@@ -45,9 +49,11 @@ const CONVERGE: &str = "logs-converge";
 const KIP_320: &str = "KIP-320";
 const STALE_HARM: &str = "a message from another leader epoch has done harm";
 
-/// The most events in the histories that a run plays all of, and the same for a run with a lower `--count`.
-const SHORT_SIZE: usize = 2;
-const SHORT_SIZE_OF_A_SAMPLE: usize = 1;
+/// One in so many seeds has a further history for the feature `late_responses`.
+const LATE_RESPONSES_ODDS: u64 = 5;
+
+/// The short histories with two events. Each seed has its share, and the default run has all.
+static SHORT: LazyLock<Vec<Vec<Step>>> = LazyLock::new(|| scenarios::short(2));
 
 pub(crate) struct Faults;
 
@@ -57,7 +63,7 @@ impl Judge for Faults {
     const WORKLOAD: Workload = Workload::Controller;
     const SUBJECT: &'static str = "replicas whose messages are late, lost or repeated";
     const FEATURES: &'static [Feature] = &[Feature::Convergence, Feature::Cluster, Feature::Network];
-    const COUNT: u64 = 250;
+    const COUNT: u64 = 220;
     const PROMISES: &'static [Promise] = &[
         Promise::required(ACKNOWLEDGED, "a leader whose high watermark rises"),
         Promise::required(READABLE, "a high watermark above 0"),
@@ -82,28 +88,38 @@ impl Judge for Faults {
     ];
     const BUG_TESTS: &'static [BugTest] = &[BugTest { bug: KIP_320, promise: STALE, exposed_in: &STALE_MESSAGES }];
 
-    fn planned(hello: &Hello, is_sample: bool) -> Planned<Step> {
-        let size = if is_sample { SHORT_SIZE_OF_A_SAMPLE } else { SHORT_SIZE };
-        let own = scenarios::of_kips(&hello.features);
-        let short = scenarios::short(size, &hello.features);
-        let events = if size == 1 { "one event".to_owned() } else { format!("up to {size} events") };
-        let scope =
-            format!("{} scenarios of the KIPs, and all {} short histories with {events}", own.len(), short.len());
-        let own = own.into_iter().map(|(name, steps)| (name.to_owned(), steps));
-        let short = short.into_iter().enumerate().map(|(index, steps)| (format!("short-{index}"), steps));
-        Planned { histories: own.chain(short).collect(), scope: Some(scope) }
+    fn scenarios() -> Vec<Named<Step>> {
+        let mut all = Vec::new();
+        all.extend(scenarios::of_kips().into_iter().map(|(name, steps)| (name.to_owned(), history::of(steps))));
+        all.extend(counterexamples::all().into_iter().map(|(name, steps)| (name, history::of(steps))));
+        for (name, steps) in scenarios::of_late_responses() {
+            all.push((name.to_owned(), history::with_late_responses(steps)));
+        }
+        for (index, steps) in scenarios::short(1).into_iter().enumerate() {
+            all.push((format!("one-event-{index}"), history::of(steps)));
+        }
+        all
     }
 
-    fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
-        let features = &hello.features;
-        let second = generate::unruly(seed, features).or_else(|| episodes::history(seed, features));
-        std::iter::once(generate::plain(seed, features)).chain(second).collect()
+    fn generate(seed: u64) -> Vec<Named<Step>> {
+        let second = if seed.is_multiple_of(2) { generate::unruly(seed) } else { episodes::history(seed) };
+        let mut random = vec![history::of(generate::plain(seed)), history::of(second)];
+        if seed.is_multiple_of(LATE_RESPONSES_ODDS) {
+            let steps = if seed.is_multiple_of(2) { generate::plain(!seed) } else { episodes::history(!seed) };
+            random.push(history::with_late_responses(steps));
+        }
+        let mut all = numbered(seed, random);
+        for (index, steps) in (0..).zip(SHORT.iter()).filter(|(index, _)| index % Self::COUNT == seed % Self::COUNT) {
+            all.push((format!("two-events-{index}"), history::of(steps.clone())));
+        }
+        all
     }
 
-    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
+    fn play(history: &mut History<Step>, stage: &mut Stage<'_>) -> Result<Observed, Fault> {
         let Outcome { mut played, breaches, before_stale_message } = play(history, stage, false)?;
         // A replica that ignores stale messages does the same without them. So a harm that needs them is KIP-320's.
-        let needs_stale = before_stale_message < breaches.len() && play(history, stage, true)?.breaches.is_empty();
+        let needs_stale =
+            before_stale_message < breaches.len() && play(&mut history.rewound(), stage, true)?.breaches.is_empty();
         for (index, Breach { promise, harm, bug, message, requests, .. }) in breaches.into_iter().enumerate() {
             let is_stale = needs_stale && index >= before_stale_message;
             let (promise, bug) = if is_stale { (STALE, Some(KIP_320)) } else { (promise, bug) };
@@ -127,6 +143,6 @@ impl Judge for Faults {
     }
 
     fn abridge(promise: &str, example: &mut Example<Step>, stage: &mut Stage<'_>) -> Result<(), Fault> {
-        simplify::<Self>(stage, promise, example, Step::plain)
+        simplify::<Self>(stage, promise, example, Step::plainer)
     }
 }

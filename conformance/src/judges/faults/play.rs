@@ -1,6 +1,6 @@
 //! One play of a history: the requests to the driver, and the judgement of each state that a replica shows.
 //!
-//! `controller` has the elections, the ISR and the restarts, and `network` the messages.
+//! `guards` says which steps can run. `controller` has the elections, the ISR and the restarts, and `network` the messages.
 
 use std::collections::BTreeSet;
 use std::num::NonZeroU16;
@@ -15,15 +15,15 @@ use super::controller::Controller;
 use super::history::{Replica, Step};
 use super::network::Network;
 use super::record::{Record, Seen};
-use super::{ACKNOWLEDGED, CONVERGE, READABLE};
+use super::{ACKNOWLEDGED, CONVERGE, Faults, READABLE};
 use crate::assessment::promises::Breach;
 use crate::assessment::situations::LOST_IN_RESTART;
 use crate::judges::replicas::LOST_ACK;
-use crate::judges::{End, INTERNAL_ERROR, Observed, Stage};
+use crate::judges::{End, History, INTERNAL_ERROR, Judge as _, Observed, Stage, file};
 use crate::protocols::replayable::Replayable as _;
 use crate::protocols::replication::phrases;
 use crate::replay::replayer::is_internal_error;
-use crate::targets::{Action, Answered, Fault, Feature, Input, Place, Ready, Reset, Target};
+use crate::targets::{Action, Answered, CommitRule, Fault, Feature, Input, Place, Ready, Reset, Target};
 
 /// The exchanges that a follower gets to catch up, besides two for each record and each election of the history.
 const SPARE_ROUNDS: usize = 20;
@@ -48,7 +48,10 @@ pub(super) struct Play<'a> {
     target: Box<dyn Target<Replication> + 'a>,
     id: TraceId,
     configure: Configure,
-    features: &'a BTreeSet<Feature>,
+    /// The features of the history.
+    features: BTreeSet<Feature>,
+    /// The promise for which the history is shrunk, or was saved.
+    pub(super) focus: Option<&'static str>,
     pub(super) controller: Controller,
     pub(super) network: Network,
     pub(super) record: Record,
@@ -58,21 +61,26 @@ pub(super) struct Play<'a> {
     latest_offset: Option<(i32, i64)>,
     /// One line for each thing that has happened.
     pub(super) events: Vec<String>,
+    /// The steps that have run, each with the number of events before it.
+    steps: Vec<(usize, Step)>,
+    /// The number of events before the judge's own steps.
+    faults_end_at: Option<usize>,
     pub(super) played: Observed,
     breaches: Vec<Breach>,
     before_stale_message: usize,
 }
 
 /// Plays the history, and then lets the logs converge. With `drops_stale`, no message crosses into another epoch.
-pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, drops_stale: bool) -> Result<Outcome, Fault> {
-    let entries = history.iter().map(|step| match step {
+pub(super) fn play(history: &mut History<Step>, stage: &mut Stage<'_>, drops_stale: bool) -> Result<Outcome, Fault> {
+    let entries = history.steps.iter().map(|step| match step {
         Step::Write { records, .. } => usize::from(*records),
         Step::Elect { .. } | Step::Restart(_) | Step::Crash(_) | Step::PowerLoss { .. } => 1,
         _ => 0,
     });
     let rounds = SPARE_ROUNDS + 2 * entries.sum::<usize>();
-    let controller = Controller::new(stage);
-    let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": controller.elects_uncleanly});
+    let controller = Controller::new(stage.venue.hello);
+    let is_unclean = controller.rule == CommitRule::Isr;
+    let configure = json!({"brokers": controller.replicas, "min_isr": 1, "unclean_election": is_unclean});
     let configure = json::from_value(&configure).expect("a valid configuration");
     let configure =
         Configure { convergence_rounds: NonZeroU16::new(rounds.try_into().unwrap_or(u16::MAX)), ..configure };
@@ -88,32 +96,51 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, drops_stale: bool) -
         target,
         id,
         configure,
-        features: &stage.venue.hello.features,
+        features: history.features.iter().chain(Faults::FEATURES).copied().collect(),
+        focus: stage.progress.focus,
         controller,
-        network: Network::new(drops_stale),
+        network: Network::new(history.features.contains(&Feature::LateResponses), drops_stale),
         record: Record::default(),
         rounds,
         written: 0,
         latest_offset: None,
         events: Vec::new(),
+        steps: Vec::new(),
+        faults_end_at: None,
         played: Observed::default(),
         breaches: Vec::new(),
         before_stale_message: 0,
     };
-    let mut steps = history.iter();
-    match steps.try_for_each(|step| play.step(step)).and_then(|()| play.end_faults()) {
+    match play.all(history) {
         Ok(()) => {}
-        Err(Stop::Over) => (play.played.end, play.played.unjudged) = (End::Early, steps.len()),
+        Err(Stop::Over) => {
+            play.played.end = End::Early;
+            play.played.unjudged = history.steps_left();
+        }
         Err(Stop::Fault(fault)) => return Err(fault),
     }
     Ok(Outcome { played: play.played, breaches: play.breaches, before_stale_message: play.before_stale_message })
 }
 
 impl Play<'_> {
+    fn all(&mut self, history: &mut History<Step>) -> Result<(), Stop> {
+        while let Some(step) = history.begin_step() {
+            if let Some(obstacle) = self.obstacle(&step) {
+                history.note_idle(obstacle);
+                continue;
+            }
+            self.steps.push((self.events.len(), step.clone()));
+            self.step(&step)?;
+        }
+        self.faults_end_at = Some(self.events.len());
+        self.end_faults()
+    }
+
     fn step(&mut self, step: &Step) -> Result<(), Stop> {
         match *step {
             Step::Elect { leader, ref without, late } => self.elect(leader, without, late),
             Step::Learn(replica) => self.learn(replica),
+            Step::LearnNext(replica) => self.learn_next(replica),
             Step::Write { at, records } => self.write(at, records),
             Step::Exchange { follower, with, delay, duplicate } => self.exchange(follower, with, delay, duplicate),
             Step::CatchUp(follower) => self.catch_up(follower),
@@ -138,7 +165,6 @@ impl Play<'_> {
     /// The messages that are still in flight arrive last, when they can do the most harm.
     fn end_faults(&mut self) -> Result<(), Stop> {
         let Some(leader) = self.controller.leader() else { return Ok(()) };
-        self.events.push("the faults end".to_owned());
         self.learn(leader)?;
         // Raft's leader commits nothing until it has a record of its own epoch. One that has must not need a further write.
         let (seen, epoch) = (self.record.seen(leader), self.controller.epoch_of(leader));
@@ -168,9 +194,7 @@ impl Play<'_> {
     }
 
     fn write(&mut self, at: Option<Replica>, count: u8) -> Result<(), Stop> {
-        let Some(at) = at.or(self.controller.leader()).filter(|at| self.controller.leads(*at) && count > 0) else {
-            return Ok(());
-        };
+        let at = at.or(self.controller.leader()).expect("there is a leader");
         let id = format!("w{}", self.written).parse().expect("a valid name");
         let name = |number| format!("{at}{number}").to_lowercase().parse().expect("a valid name");
         let records: Vec<RecordName> = (self.written..).take(count.into()).map(name).collect();
@@ -228,7 +252,7 @@ impl Play<'_> {
     }
 
     pub(super) fn request(&mut self, at: Replica, operation: &Operation) -> Result<Answered<Replication>, Stop> {
-        let answered = if let Some(feature) = Replication::operation_lacks(operation, &self.configure, self.features) {
+        let answered = if let Some(feature) = Replication::operation_lacks(operation, &self.configure, &self.features) {
             Answered::Skipped(format!("it lacks the feature `{feature}`"))
         } else {
             self.played.operations += 1;
@@ -279,7 +303,8 @@ impl Play<'_> {
         if self.record.has_protected() {
             self.played.count(ACKNOWLEDGED);
         }
-        let Some((lacking, record)) = self.record.take_loss(&self.controller.keepers(), self.controller.by_majority)
+        let Some((lacking, record)) =
+            self.record.take_loss(&self.controller.keepers(), self.controller.is_by_majority())
         else {
             return;
         };
@@ -335,8 +360,17 @@ impl Play<'_> {
         self.breaches.push(Breach { requests, bug, ..Breach::new(promise, harm, message) });
     }
 
+    /// Each step as a saved file has it, above its events. Then the state of each replica and of the network.
     fn describe(&self) -> Vec<String> {
-        let mut lines = self.events.clone();
+        let steps = self.steps.iter().map(|(start, step)| (*start, format!("- {}", file::entries(step))));
+        let mut headings = steps.chain(self.faults_end_at.map(|start| (start, "the faults end".to_owned()))).peekable();
+        let mut lines = Vec::new();
+        for (index, event) in self.events.iter().enumerate() {
+            while let Some((_, heading)) = headings.next_if(|(start, _)| *start <= index) {
+                lines.push(heading);
+            }
+            lines.push(format!("    {event}"));
+        }
         lines.push(String::new());
         for &replica in &self.controller.replicas {
             let role = self.controller.describe(replica);

@@ -1,13 +1,10 @@
-//! The histories that every run plays before the random ones: each KIP's own scenario, and all short sequences of faults.
-
-use std::collections::BTreeSet;
+//! The written histories: each KIP's own scenario, and all short sequences of faults.
 
 use super::history::Replica::{A, B, C};
 use super::history::{Replica, Step};
-use crate::judges::extensions;
-use crate::targets::Feature;
 
 const WRITE: Step = Step::WRITE;
+const POWER_LOSS: Step = Step::PowerLoss { replica: B, loses: 1 };
 
 fn exchange(follower: Replica) -> Step {
     Step::exchange(follower, None)
@@ -79,11 +76,23 @@ fn repeated_records() -> Vec<Step> {
     ]
 }
 
+/// B joins the ISR at the high watermark, and lacks the newest record. C then gets that record.
+fn joins_at_high_watermark() -> Vec<Step> {
+    start([Step::Shrink(B), Step::Learn(A), exchange(B), WRITE, Step::Expand(B), Step::CatchUp(C)])
+}
+
+/// A knows that B has had its second record. B loses it, and joins the ISR again before C has it.
+fn position_before_power_loss() -> Vec<Step> {
+    let loss = [WRITE, exchange(B), exchange(B), POWER_LOSS, Step::Learn(A), Step::Learn(B), delayed(B, B)];
+    start(loss.into_iter().chain([Step::Expand(B), Step::CatchUp(C)]))
+}
+
 /// The scenarios from the texts of KIP-101, KIP-279 and KIP-320, by name.
-pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<Step>)> {
-    use Step::{CatchUp, Crash, Learn, PowerLoss, Restart};
-    let (elect, deliver_all) = (Step::elect, || Step::DeliverAll {});
-    let mut all = vec![
+pub(super) fn of_kips() -> Vec<(&'static str, Vec<Step>)> {
+    use Step::{CatchUp, Crash, Learn, Restart};
+    let elect = Step::elect;
+    let deliver_all = || Step::DeliverAll {};
+    vec![
         ("kip-279-fast-elections", start([WRITE, elect(B), WRITE, elect(A), WRITE, elect(B), WRITE, CatchUp(A)])),
         // B has missed the epoch in which its record was replaced.
         (
@@ -107,31 +116,42 @@ pub(super) fn of_kips(features: &BTreeSet<Feature>) -> Vec<(&'static str, Vec<St
         ("kip-320-old-position", old_position()),
         ("kip-320-repeated-records", repeated_records()),
         ("kip-320-late-high-watermark", [acknowledged(), vec![elect(B), Learn(C), deliver_all()]].concat()),
-    ];
-    if features.contains(&Feature::Restart) {
-        all.push(("kip-101-crash", [acknowledged(), vec![Crash(B), elect(B), CatchUp(A)]].concat()));
-        all.push(("kip-101-restart", [acknowledged(), vec![Restart(B), elect(B), CatchUp(A)]].concat()));
-        all.push(("kip-320-records-before-metadata", records_before_metadata()));
-    }
-    if features.contains(&Feature::Restart) && features.contains(&Feature::PowerLoss) {
-        let loss = PowerLoss { replica: B, loses: 1 };
-        all.push(("kip-101-power-loss", [acknowledged(), vec![loss, elect(B), WRITE, CatchUp(A)]].concat()));
+        ("kip-101-crash", [acknowledged(), vec![Crash(B), elect(B), CatchUp(A)]].concat()),
+        ("kip-101-restart", [acknowledged(), vec![Restart(B), elect(B), CatchUp(A)]].concat()),
+        ("kip-320-records-before-metadata", records_before_metadata()),
+        ("kip-101-power-loss", [acknowledged(), vec![POWER_LOSS, elect(B), WRITE, CatchUp(A)]].concat()),
         // The high watermark of B's clean shutdown is still on its disk when it loses that record.
-        let loss = PowerLoss { replica: B, loses: 1 };
-        all.push(("kip-101-old-checkpoint", start([CatchUp(B), Restart(B), Learn(B), loss])));
-    }
-    all
+        ("kip-101-old-checkpoint", start([CatchUp(B), Restart(B), Learn(B), POWER_LOSS])),
+        ("joins-at-high-watermark", joins_at_high_watermark()),
+        ("position-before-power-loss", position_before_power_loss()),
+    ]
 }
 
-/// Every sequence of up to `size` events, after each of three starts that have messages in flight.
-pub(super) fn short(size: usize, features: &BTreeSet<Feature>) -> Vec<Vec<Step>> {
+/// The scenarios that differ on a network which delivers a response twice, or after its request has timed out.
+pub(super) fn of_late_responses() -> Vec<(&'static str, Vec<Step>)> {
+    let overtaken =
+        |start: Vec<Step>| [start, vec![Step::CatchUp(B), Step::CatchUp(C), WRITE, Step::DeliverAll {}]].concat();
+    vec![
+        ("repeated-response", repeated_records()),
+        ("overtaken-high-watermark", overtaken(acknowledged())),
+        ("overtaken-records", overtaken(half_copied())),
+        ("overtaken-truncation", overtaken(diverged())),
+    ]
+}
+
+/// Every sequence of `size` events, after each of three starts that have messages in flight.
+pub(super) fn short(size: usize) -> Vec<Vec<Step>> {
     let mut events = vec![WRITE, Step::DeliverAll {}];
     events.extend(Replica::ALL.map(Step::elect));
     events.extend(Replica::ALL.map(Step::CatchUp));
     events.extend([Step::Shrink(B), Step::Shrink(C)]);
-    if features.contains(&Feature::Restart) {
-        events.extend(Replica::ALL.map(Step::Crash));
+    events.extend(Replica::ALL.map(Step::Crash));
+    let mut histories = vec![acknowledged(), half_copied(), diverged()];
+    for _ in 0..size {
+        let longer = |steps: &Vec<Step>| {
+            events.iter().map(|event| [steps.clone(), vec![event.clone()]].concat()).collect::<Vec<_>>()
+        };
+        histories = histories.iter().flat_map(longer).collect();
     }
-    let events: Vec<_> = events.into_iter().map(|event| vec![event]).collect();
-    extensions(vec![acknowledged(), half_copied(), diverged()], &events, size)
+    histories
 }

@@ -6,6 +6,8 @@ use fencepost_fixtures::names::BrokerName;
 use serde::{Deserialize, Serialize};
 
 use crate::fuzz::dice::{Limits, rolls};
+use crate::judges::{History, Named, Obstacle};
+use crate::targets::{Feature, Hello};
 
 /// The numbers of steps. Only a long history fills an epoch file, or needs many truncations in a row.
 const LENGTHS: [usize; 6] = [15, 30, 30, 45, 60, LONGEST];
@@ -22,6 +24,16 @@ pub(crate) enum Replica {
 
 impl Replica {
     pub(crate) const ALL: [Self; 3] = [Self::A, Self::B, Self::C];
+
+    /// The replicas that the target runs.
+    pub(crate) fn declared(hello: &Hello) -> BTreeSet<Self> {
+        Self::ALL.into_iter().take(hello.replicas.into()).collect()
+    }
+
+    /// The obstacle of every step with this replica, if the target does not run it.
+    pub(in crate::judges) fn absence(self, replicas: &BTreeSet<Self>) -> Option<Obstacle> {
+        (!replicas.contains(&self)).then(|| Obstacle::of_history(format!("the target does not run {self}")))
+    }
 
     pub(crate) fn name(self) -> BrokerName {
         self.to_string().parse().expect("a valid name")
@@ -50,11 +62,11 @@ pub(crate) enum Step {
 
 impl Step {
     /// The same step with one record, or with the largest ISR.
-    pub(super) fn plain(&self) -> Self {
+    pub(super) fn plainer(&self) -> Vec<Self> {
         match *self {
-            Self::Elect { leader, .. } => Self::Elect { leader, without: BTreeSet::new() },
-            Self::Produce(_) => Self::Produce(1),
-            Self::Follow(_) | Self::Restart(_) | Self::Crash(_) => self.clone(),
+            Self::Elect { leader, .. } => vec![Self::Elect { leader, without: BTreeSet::new() }],
+            Self::Produce(_) => vec![Self::Produce(1)],
+            Self::Follow(_) | Self::Restart(_) | Self::Crash(_) => Vec::new(),
         }
     }
 }
@@ -103,11 +115,12 @@ pub(super) fn with_restarts(seed: u64) -> Vec<Step> {
 }
 
 /// KIP-101's first scenario: a follower restarts with a record above its high watermark, which its leader has too.
-pub(super) fn of_kip_101() -> Vec<(String, Vec<Step>)> {
+pub(super) fn of_kip_101() -> Vec<Named<Step>> {
     use Replica::{A, B, C};
     let history = |restart| {
         let elect = Step::Elect { leader: A, without: BTreeSet::new() };
-        vec![elect, Step::Produce(1), Step::Follow(B), Step::Follow(C), restart, Step::Follow(B)]
+        let steps = vec![elect, Step::Produce(1), Step::Follow(B), Step::Follow(C), restart, Step::Follow(B)];
+        History::new([Feature::Restart], steps)
     };
     vec![
         ("kip-101-crash".to_owned(), history(Step::Crash(B))),

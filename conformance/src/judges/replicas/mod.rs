@@ -18,7 +18,7 @@ use self::history::Step;
 use self::partition::Ceiling;
 use self::plan::{Expected, Plan, Request, plan};
 use super::shrink::simplify;
-use super::{End, Example, Judge, Observed, Planned, Stage, Venue};
+use super::{End, Example, History, Judge, Named, Observed, Stage, Venue, numbered};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{BugTest, Promise};
 use crate::assessment::situations::{COMMITTED, LOST_IN_RESTART, RESTARTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
@@ -27,13 +27,13 @@ use crate::protocols::replayable::{Difference, Replayable as _};
 use crate::protocols::replication::{logs, phrases, watermarks};
 use crate::replay::bugs::fixes;
 use crate::replay::cause::Harm;
-use crate::targets::{Action, Answered, Fault, Feature, Hello, Input, Place, Ready, Reset};
+use crate::targets::{Action, Answered, CommitRule, Fault, Feature, Hello, Input, Place, Ready, Reset};
 
 const CATCHES_UP: &str = "follower-catches-up";
 const COMMON: &str = "common-records-kept";
 const DIVERGENT: &str = "divergent-records-removed";
-pub(crate) const MAJORITY: &str = "follows-minority-leader";
-pub(crate) const THIRD: &str = "third-replica";
+const MAJORITY: &str = "follows-minority-leader";
+const THIRD: &str = "third-replica";
 pub(crate) const WATERMARK: &str = "high-watermark-safe";
 
 pub(super) const LOST_ACK: &str = "lost-ack";
@@ -53,7 +53,7 @@ impl Judge for Replicas {
     const WORKLOAD: Workload = Workload::Controller;
     const SUBJECT: &'static str = "replication";
     const FEATURES: &'static [Feature] = &[Feature::Convergence, Feature::Cluster];
-    const COUNT: u64 = 400;
+    const COUNT: u64 = 360;
     const PROMISES: &'static [Promise] = &[
         Promise::required(CATCHES_UP, "a follower that lacks a record"),
         Promise::required(COMMON, "a follower that shares a record with its leader"),
@@ -70,22 +70,34 @@ impl Judge for Replicas {
     const BUG_TESTS: &'static [BugTest] =
         &[BugTest { bug: KAFKA_1211, promise: COMMON, exposed_in: &[UNCOMMITTED_KEPT, RESTARTED] }];
 
-    fn planned(hello: &Hello, _: bool) -> Planned<Step> {
-        let histories = if hello.features.contains(&Feature::Restart) { history::of_kip_101() } else { Vec::new() };
-        Planned { histories, scope: None }
+    fn applies(promise: &str, hello: &Hello) -> bool {
+        match promise {
+            THIRD => hello.replicas > 2,
+            MAJORITY => hello.replicas > 2 && hello.commit_rule != CommitRule::Majority,
+            COMMITTED => hello.commit_rule == CommitRule::Isr,
+            _ => true,
+        }
     }
 
-    fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
-        let restarts = hello.features.contains(&Feature::Restart) && seed.is_multiple_of(2);
-        [history::generate(seed)].into_iter().chain(restarts.then(|| history::with_restarts(seed))).collect()
+    fn scenarios() -> Vec<Named<Step>> {
+        history::of_kip_101()
     }
 
-    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
-        let Plan { configure, requests, left_out } = plan(history, stage.venue);
+    fn generate(seed: u64) -> Vec<Named<Step>> {
+        let mut histories = vec![History::new([], history::generate(seed))];
+        if seed.is_multiple_of(2) {
+            histories.push(History::new([Feature::Restart], history::with_restarts(seed)));
+        }
+        numbered(seed, histories)
+    }
+
+    fn play(history: &mut History<Step>, stage: &mut Stage<'_>) -> Result<Observed, Fault> {
+        let Plan { configure, requests } = plan(history, stage.venue.hello);
+        let features = history.features.iter().chain(Self::FEATURES).copied().collect();
         let trace = &"replication/convergence/history".parse().expect("a valid id");
         let shows_watermarks = stage.venue.hello.features.contains(&Feature::HighWatermarks);
         let mut target = stage.target.replication().ok_or_else(|| Fault::broken("the target has no replicas"))?;
-        let mut played = Observed { left_out, ..Observed::default() };
+        let mut played = Observed::default();
         if let Ready::Skipped(why) =
             target.reset(&Reset { trace, configure: &configure, settings: stage.venue.settings })?
         {
@@ -97,7 +109,7 @@ impl Judge for Replicas {
                 Some(_) => (Place::step(number), Some(&name), Action::Operation(operation)),
                 None => (Place::within(0, number), None, Action::Setup(&setup)),
             };
-            let lacking = Replication::operation_lacks(operation, &configure, &stage.venue.hello.features);
+            let lacking = Replication::operation_lacks(operation, &configure, &features);
             let answered = if let Some(feature) = lacking {
                 Answered::Skipped(format!("it lacks the feature `{feature}`"))
             } else {
@@ -172,12 +184,13 @@ impl Judge for Replicas {
     }
 
     fn tests(promise: &str, history: &[Step], _: &Observed, venue: &Venue<'_>) -> bool {
-        let mut judged = plan(history, venue).requests.into_iter().filter_map(|request| request.expected);
+        let planned = plan(&mut History::new([], history.to_vec()), venue.hello);
+        let mut judged = planned.requests.into_iter().filter_map(|request| request.expected);
         judged.any(|expected| promise == WATERMARK || expected.tests.contains(&promise))
     }
 
     fn abridge(promise: &str, example: &mut Example<Step>, stage: &mut Stage<'_>) -> Result<(), Fault> {
-        simplify::<Self>(stage, promise, example, Step::plain)
+        simplify::<Self>(stage, promise, example, Step::plainer)
     }
 }
 
@@ -211,7 +224,7 @@ fn with_advice(fault: Fault, sent: &[Request]) -> Fault {
     if sent.iter().position(|request| request.at == Replica::C) != sent.len().checked_sub(1) {
         return fault;
     }
-    Fault { message: format!("{fault}; if the driver runs only A and B, add --allow {THIRD}"), ..fault }
+    Fault { message: format!("{fault}; if the driver runs only A and B, add \"replicas\":2 to its hello"), ..fault }
 }
 
 /// A broken promise, its harm in words, and the details.

@@ -18,6 +18,8 @@ pub(super) struct Ceiling {
 
 #[derive(Default)]
 pub(super) struct Partition {
+    /// The replicas that the target runs.
+    pub(super) replicas: BTreeSet<Replica>,
     logs: BTreeMap<Replica, Vec<LogRecord>>,
     /// The leader and its epoch.
     term: Option<(Replica, i32)>,
@@ -44,6 +46,10 @@ pub(super) struct Partition {
 }
 
 impl Partition {
+    pub(super) fn new(replicas: BTreeSet<Replica>) -> Self {
+        Self { replicas, ..Self::default() }
+    }
+
     pub(super) fn leader(&self) -> Option<Replica> {
         self.term.map(|(leader, _)| leader)
     }
@@ -91,17 +97,17 @@ impl Partition {
             || self.copied_epoch.is_some_and(|epoch| self.epochs.get(&replica).is_none_or(|own| !own.contains(&epoch)))
     }
 
-    pub(super) fn record(&self) -> Option<Follow> {
-        let (leader, epoch) = self.term?;
+    pub(super) fn record(&self) -> Follow {
+        let (leader, epoch) = self.term.expect("a record needs a leader");
         let isr = self.isr.iter().map(|member| member.name()).collect();
-        Some(Follow { leader: leader.name(), leader_epoch: epoch, isr, partition_epoch: epoch })
+        Follow { leader: leader.name(), leader_epoch: epoch, isr, partition_epoch: epoch }
     }
 
     /// As in Kafka, the leader of an unclean election is alone in the ISR.
     pub(super) fn elect(&mut self, leader: Replica, without: &BTreeSet<Replica>) {
         let is_clean = self.may_be_in_sync(leader);
         let joins = |replica: &Replica| is_clean && self.may_be_in_sync(*replica) && !without.contains(replica);
-        self.isr = Replica::ALL.into_iter().filter(joins).chain([leader]).collect();
+        self.isr = self.replicas.iter().copied().filter(joins).chain([leader]).collect();
         let epoch = self.term.map_or(0, |(_, epoch)| epoch + 1);
         self.term = Some((leader, epoch));
         self.restarted.remove(&leader);
@@ -113,9 +119,8 @@ impl Partition {
         self.commit(leader);
     }
 
-    /// `None` if there is no leader or no record.
-    pub(super) fn produce(&mut self, count: u8) -> Option<Produce> {
-        let (leader, epoch) = self.term.filter(|_| count > 0)?;
+    pub(super) fn produce(&mut self, count: u8) -> Produce {
+        let (leader, epoch) = self.term.expect("a write needs a leader");
         let id = format!("w{}", self.written).parse().expect("a valid name");
         let name = |number| format!("{leader}{number}").to_lowercase().parse().expect("a valid name");
         let records: Vec<RecordName> = (self.written..).take(count.into()).map(name).collect();
@@ -124,7 +129,7 @@ impl Partition {
         let offsets = log.last().map_or(0, |last| last.0 + 1)..;
         log.extend(offsets.zip(&records).map(|(offset, name)| LogRecord(offset, epoch, name.clone())));
         self.commit(leader);
-        Some(Produce { id, records, acks: Acks::Leader })
+        Produce { id, records, acks: Acks::Leader }
     }
 
     pub(super) fn restart(&mut self, replica: Replica) {

@@ -10,8 +10,9 @@ use serde_json::json;
 use super::history::{Replica, Step};
 use super::partition::{Ceiling, Partition};
 use super::{CATCHES_UP, COMMITTED, COMMON, DIVERGENT, MAJORITY, RESTARTED, THIRD, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
-use crate::judges::Venue;
+use crate::judges::{History, Obstacle};
 use crate::protocols::replication::watermarks::common_end;
+use crate::targets::{CommitRule, Hello};
 
 /// The requests that a follower may send, besides two for each record and each election of the history.
 const SPARE_ROUNDS: usize = 20;
@@ -43,18 +44,15 @@ pub(super) struct Expected {
 pub(super) struct Plan {
     pub(super) configure: Configure,
     pub(super) requests: Vec<Request>,
-    /// The first allowed promise for which a step was left out.
-    pub(super) left_out: Option<&'static str>,
 }
 
-pub(super) fn plan(history: &[Step], venue: &Venue<'_>) -> Plan {
-    let (mut partition, mut requests, mut left_out) = (Partition::default(), Vec::new(), None);
-    let by_majority = venue.allows(MAJORITY);
-    for step in history {
-        let allowed = allowed(step, &partition, venue);
-        left_out = left_out.or(allowed);
-        if allowed.is_none() {
-            requests.extend(requests_of(step, &mut partition, by_majority).into_iter().flatten());
+pub(super) fn plan(history: &mut History<Step>, hello: &Hello) -> Plan {
+    let mut partition = Partition::new(Replica::declared(hello));
+    let mut requests = Vec::new();
+    while let Some(step) = history.begin_step() {
+        match obstacle(&step, &partition, hello.commit_rule) {
+            Some(obstacle) => history.note_idle(obstacle),
+            None => requests.extend(requests_of(&step, &mut partition, hello.commit_rule == CommitRule::Majority)),
         }
     }
     // Raft's follower goes back one entry per request, can copy one per request, and has an entry for each election.
@@ -63,46 +61,52 @@ pub(super) fn plan(history: &[Step], venue: &Venue<'_>) -> Plan {
         other => usize::from(matches!(other, Operation::Metadata(_))),
     });
     let rounds = u16::try_from(SPARE_ROUNDS + 2 * entries.sum::<usize>()).unwrap_or(u16::MAX);
-    let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": partition.has_unclean_election});
+    let is_unclean = partition.has_unclean_election;
+    let configure = json!({"brokers": partition.replicas, "min_isr": 1, "unclean_election": is_unclean});
     let configure = json::from_value(&configure).expect("a valid configuration");
-    Plan { configure: Configure { convergence_rounds: NonZeroU16::new(rounds), ..configure }, requests, left_out }
+    Plan { configure: Configure { convergence_rounds: NonZeroU16::new(rounds), ..configure }, requests }
 }
 
-/// A design that never meets a situation may crash in it, so `--allow` leaves out the step that leads there.
-fn allowed(step: &Step, partition: &Partition, venue: &Venue<'_>) -> Option<&'static str> {
-    match *step {
-        Step::Elect { leader: Replica::C, .. }
-        | Step::Follow(Replica::C)
-        | Step::Restart(Replica::C)
-        | Step::Crash(Replica::C)
-            if venue.allows(THIRD) =>
-        {
-            Some(THIRD)
-        }
-        Step::Elect { leader, .. } if venue.allows(MAJORITY) && partition.is_in_minority(leader) => Some(MAJORITY),
-        Step::Elect { leader, .. } if venue.allows(COMMITTED) && !partition.may_be_in_sync(leader) => Some(COMMITTED),
-        _ => None,
+fn obstacle(step: &Step, partition: &Partition, rule: CommitRule) -> Option<Obstacle> {
+    if let Step::Elect { leader: replica, .. } | Step::Follow(replica) | Step::Restart(replica) | Step::Crash(replica) =
+        *step
+        && let Some(absence) = replica.absence(&partition.replicas)
+    {
+        return Some(absence);
     }
+    let reason = match *step {
+        Step::Elect { leader, .. } if rule == CommitRule::Majority && partition.is_in_minority(leader) => {
+            format!("{leader} lacks an entry of a majority, and the target's commit rule is `{rule}`")
+        }
+        Step::Elect { leader, .. } if rule != CommitRule::Isr && !partition.may_be_in_sync(leader) => {
+            format!("{leader} lacks a committed record, and the target's commit rule is `{rule}`")
+        }
+        Step::Produce(_) | Step::Follow(_) if partition.leader().is_none() => "no leader has been elected".to_owned(),
+        Step::Produce(0) => "a batch needs a record".to_owned(),
+        Step::Follow(follower) if partition.leader() == Some(follower) => format!("{follower} is the leader"),
+        _ => return None,
+    };
+    Some(Obstacle::of_history(reason))
 }
 
-/// `None` if the step is impossible.
-fn requests_of(step: &Step, partition: &mut Partition, by_majority: bool) -> Option<Vec<Request>> {
+fn requests_of(step: &Step, partition: &mut Partition, by_majority: bool) -> Vec<Request> {
     let unjudged = |at, operation| Request { at, operation, expected: None };
     match *step {
         Step::Elect { leader, ref without } => {
             partition.elect(leader, without);
-            Some(vec![unjudged(leader, Operation::Metadata(vec![partition.record()?.record()]))])
+            vec![unjudged(leader, Operation::Metadata(vec![partition.record().record()]))]
         }
         Step::Produce(count) => {
-            let operation = Operation::Produce(partition.produce(count)?);
-            Some(vec![unjudged(partition.leader()?, operation)])
+            let leader = partition.leader().expect("the step has no obstacle");
+            vec![unjudged(leader, Operation::Produce(partition.produce(count)))]
         }
         Step::Follow(follower) => {
-            let (leader, record) = (partition.leader().filter(|it| *it != follower)?, partition.record()?);
+            let leader = partition.leader().expect("the step has no obstacle");
+            let record = partition.record();
             let mut expected = expected(partition, follower, leader, &record, by_majority);
             partition.follow(follower, leader);
             expected.ceilings[1] = partition.ceiling(leader, by_majority);
-            Some(vec![Request { at: follower, operation: Operation::Follow(record), expected: Some(expected) }])
+            vec![Request { at: follower, operation: Operation::Follow(record), expected: Some(expected) }]
         }
         Step::Restart(replica) | Step::Crash(replica) => {
             let ending = if matches!(step, Step::Crash(_)) { Operation::Crash } else { Operation::Stop };
@@ -110,13 +114,10 @@ fn requests_of(step: &Step, partition: &mut Partition, by_majority: bool) -> Opt
                 vec![unjudged(replica, ending(NoFields {})), unjudged(replica, Operation::Start(Start::default()))];
             partition.restart(replica);
             if partition.leader() == Some(replica) {
-                requests.extend(requests_of(
-                    &Step::Elect { leader: replica, without: BTreeSet::new() },
-                    partition,
-                    by_majority,
-                )?);
+                let election = Step::Elect { leader: replica, without: BTreeSet::new() };
+                requests.extend(requests_of(&election, partition, by_majority));
             }
-            Some(requests)
+            requests
         }
     }
 }

@@ -30,6 +30,7 @@ impl<'de> Deserialize<'de> for Item {
             step: Option<String>,
             message: Option<String>,
             harms: Option<Harms>,
+            release: Option<String>,
             #[serde(default, deserialize_with = "validated::written")]
             reason: Option<String>,
             link: Option<String>,
@@ -52,6 +53,7 @@ impl<'de> Deserialize<'de> for Item {
                     step: required(fields.step, "step")?,
                     message: required(fields.message, "message")?,
                     harms: fields.harms.unwrap_or_default().checked()?,
+                    release: fields.release,
                     reason: required(fields.reason, "reason")?,
                     link: fields.link,
                 })),

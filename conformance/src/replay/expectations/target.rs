@@ -24,6 +24,11 @@ pub(crate) struct TargetRecord {
     unseen: Names,
     #[serde(skip_serializing_if = "Names::is_empty")]
     skipped: Names,
+    /// These two are absent if they have their defaults.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replicas: Option<u8>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    commit_rule: Option<String>,
 }
 
 fn names(values: &impl Serialize) -> Names {
@@ -38,6 +43,8 @@ impl TargetRecord {
             features: names(&hello.features),
             unseen: names(&hello.unseen),
             skipped,
+            replicas: (hello.replicas < 3).then_some(hello.replicas),
+            commit_rule: (!hello.commit_rule.is_default()).then(|| hello.commit_rule.to_string()),
         }
     }
 
@@ -62,6 +69,12 @@ impl TargetRecord {
         note("now skips", &now.skipped, &self.skipped);
         if is_whole {
             note("no longer skips", &self.skipped, &now.skipped);
+        }
+        if self.replicas != now.replicas {
+            changes.push("the target declares another number of replicas".to_owned());
+        }
+        if self.commit_rule != now.commit_rule {
+            changes.push("the target declares another commit rule".to_owned());
         }
         changes
     }

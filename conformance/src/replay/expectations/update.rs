@@ -5,7 +5,7 @@ use fencepost_fixtures::program::pattern;
 
 use super::file::{Block, Item};
 use super::index::Results;
-use super::{Entry, Expectations, TargetRecord, deviation, harms, is_listable, step_of};
+use super::{Entry, Expectations, TargetRecord, deviation, harms, is_listable, release_of, step_of};
 use crate::replay::harms::Harms;
 use crate::replay::reason::{LOST, Reason};
 use crate::replay::result::TraceResult;
@@ -84,14 +84,14 @@ impl Expectations {
             return None;
         }
         let found = harms(result);
-        let harms = self.unrecorded(&entry, &found).unwrap_or_else(|| entry.harms.confirmed_by(&found));
+        let harms = self.unrecorded(&entry, result, &found).unwrap_or_else(|| entry.harms.confirmed_by(&found));
         let is_about_first_step =
             |failure: &Failure| failure.harms.is_empty() && entry.harms.has(&failure.harm(), None);
         if harms.is_empty() && !entry.harms.is_empty() && !result.failure().is_some_and(is_about_first_step) {
             return None;
         }
         let (step, message) = deviation(result)?;
-        Some(Entry { step, message, harms, ..entry })
+        Some(Entry { step, message, harms, release: release_of(result), ..entry })
     }
 
     /// One entry for each failure, and for each further harm, that the list lacks.
@@ -106,6 +106,7 @@ impl Expectations {
                 step: step.clone(),
                 message: message.clone(),
                 harms,
+                release: release_of(result),
                 reason,
                 link: None,
             };

@@ -54,7 +54,7 @@ pub(super) fn compare_wire<V: Replayable>(
 }
 
 /// The response, if there is one, or the error's name.
-pub(super) fn result_of<V: Replayable>(answered: Answered<V>) -> Result<Option<V::Answer>, String> {
+pub(crate) fn result_of<V: Replayable>(answered: Answered<V>) -> Result<Option<V::Answer>, String> {
     match answered {
         Answered::Answer(answer) => Ok(Some(answer)),
         Answered::Error(error) => Err(error),
@@ -99,7 +99,7 @@ pub(crate) fn expected_phrase<V: Replayable>(step: &Step<V>) -> String {
     }
 }
 
-pub(super) fn answered_phrase<V: Replayable>(answered: &Answered<V>) -> String {
+pub(crate) fn answered_phrase<V: Replayable>(answered: &Answered<V>) -> String {
     match answered {
         Answered::Nothing => "no answer".to_owned(),
         Answered::Answer(answer) => V::answer_phrase(answer),

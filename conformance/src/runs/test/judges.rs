@@ -1,7 +1,7 @@
 //! Runs the judges that the plan has chosen.
 
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, OnceLock};
 use std::task::Poll;
 
 use fencepost_fixtures::TraceId;
@@ -10,6 +10,7 @@ use super::Request;
 use super::plan::Plan;
 use crate::assessment::promises::{BugTest, Judged};
 use crate::fuzz::{Fuzzer, Workload};
+use crate::judges::campaign::{Entrant, Tournament};
 use crate::judges::file::Saved;
 use crate::judges::replicas::WATERMARK;
 use crate::judges::smoke::run_checks;
@@ -26,11 +27,10 @@ use crate::runs::spinner::Spinner;
 use crate::saving::Output;
 use crate::subjects::{Instance, Instances, Subject};
 use crate::targets::implementation::Implementation;
-use crate::targets::{Fault, Hello, Settings};
+use crate::targets::{Fault, Feature, Hello, Settings};
 
 // The defaults of `--count`. The histories of a subject that is not live have their own, in each judge.
-const LIVE_SEEDS: u64 = 40;
-const OWN_CLEANER_SEEDS: u64 = 100;
+const LIVE_SEEDS: u64 = 20;
 const COMPARISON_SEEDS: u64 = 100;
 /// A sequence of tiering starts brokers, which costs about ten times as much as another.
 const TIERING_SEEDS: u64 = 10;
@@ -42,6 +42,8 @@ pub(super) struct Judges<'a> {
     pub(super) cancelled: &'a AtomicBool,
     pub(super) spinner: &'a Spinner,
     pub(super) output: Output<'a>,
+    /// True once `--fail-fast` has ended the run.
+    pub(super) has_failed_fast: bool,
 }
 
 impl<'a> Judges<'a> {
@@ -74,6 +76,17 @@ impl<'a> Judges<'a> {
         Ok(runner::run_with_stream(traces, &mut || Poll::Ready(None), subject, subject.start()?, &judge_one, &options))
     }
 
+    /// With `--fail-fast`, ends the run if one of these results is a failure that the user's list does not accept.
+    pub(super) fn note_results<'r>(&mut self, results: impl Iterator<Item = &'r TraceResult>) {
+        if !self.request.fails_fast {
+            return;
+        }
+        let failed: Vec<_> = results.filter(|result| result.failure().is_some()).collect();
+        let list = self.request.list.and_then(|path| Expectations::read(path).ok());
+        let listed = list.map_or(0, |list| list.check(&failed, &[], true).listed.len());
+        self.has_failed_fast |= listed < failed.len();
+    }
+
     /// Plays the saved histories, the random ones, and the random sequences. A run that is not whole plays random
     /// histories only for the `bugs`.
     pub(super) fn histories(
@@ -85,17 +98,25 @@ impl<'a> Judges<'a> {
         let is_running = || !cancelled.load(Ordering::Relaxed);
         spinner.phase("Histories");
         let hello = &subject.hello_in_histories(&plan.hello);
+        let truncating = &hello.with(Feature::Followers);
+        let hello_for =
+            |mode: &Mode| if plan.truncates && mode.workload == Workload::Compaction { truncating } else { hello };
         let instances = &Instances::new(subject);
         // The errors of the list were reported before the run.
         let list = request.list.and_then(|path| Expectations::read(path).ok());
         let mut all = Vec::new();
         for (id, file) in saved.iter().take_while(|_| is_running()) {
+            if self.has_failed_fast {
+                break;
+            }
             let mode = &file.mode;
             match self.design_for_file(mode, hello) {
                 Ok(design) => {
                     spinner.phase(&format!("The saved history {id}"));
-                    let venue = self.venue(mode, hello, &design, Vec::new(), list.as_ref());
-                    all.push(Judged { id: Some(id.clone()), ..(mode.repeat)(venue, instances, file) });
+                    let venue = self.venue(mode, hello_for(mode), &design, Vec::new(), list.as_ref());
+                    let judged = Judged { id: Some(id.clone()), ..(mode.repeat)(venue, instances, file) };
+                    self.note_results(judged.results().iter());
+                    all.push(judged);
                 }
                 Err(why) => {
                     let path = file.path.display();
@@ -104,21 +125,37 @@ impl<'a> Judges<'a> {
                 }
             }
         }
-        for mode in Mode::all().iter().take_while(|_| is_running()) {
+        let designs = Mode::all().map(|mode| (mode, plan.design(mode.workload)));
+        let mut entrants = Vec::new();
+        for (mode, design) in designs.iter().filter(|_| !self.has_failed_fast) {
             let is_its = |test: &&BugTest| mode.bug_tests.iter().any(|own| own.bug == test.bug);
             let named = if plan.plays(mode) { Vec::new() } else { bugs.iter().copied().filter(is_its).collect() };
             if !plan.plays(mode) && named.is_empty() {
                 continue;
             }
-            let design = plan.design(mode.workload).expect("the judge fits the plan");
-            let venue = self.venue(mode, hello, &design, named, list.as_ref());
+            let design = design.as_ref().expect("the judge fits the plan");
+            let venue = self.venue(mode, hello_for(mode), design, named, list.as_ref());
             let count = request.count.unwrap_or(if venue.live.is_some() { LIVE_SEEDS } else { mode.count });
-            let phase = format!("Histories of {}", mode.workload);
-            let mut seeds = spinner.seeds(&phase, request.seed, count);
-            all.push((mode.random)(&venue, instances, &mut seeds, count < mode.count, &mut self.output));
+            entrants.push(Entrant { mode: *mode, venue, count });
         }
+        spinner.counted_phase("Histories, seed", entrants.iter().fold(0, |sum, it| it.count.saturating_add(sum)));
+        let tournament = Tournament {
+            instances,
+            first_seed: request.seed,
+            fails_fast: request.fails_fast,
+            on_seed: &|| spinner.advance(),
+            on_shrinking: &|| spinner.phase("Shrinking the failures"),
+        };
+        let standings = tournament.play(&entrants, &mut self.output);
+        self.has_failed_fast |= standings.has_failed_fast;
+        all.extend(standings.judged);
         for workload in plan.sequences().take_while(|_| is_running()) {
-            all.push(self.sequences(workload, instances)?);
+            if self.has_failed_fast {
+                break;
+            }
+            let judged = self.sequences(workload, instances)?;
+            self.note_results(judged.results().iter());
+            all.push(judged);
         }
         Ok(all)
     }
@@ -173,6 +210,7 @@ impl<'a> Judges<'a> {
             live: self.subject.live(),
             cancelled: self.cancelled,
             pace: Mutex::default(),
+            has_own_assignor: OnceLock::new(),
         }
     }
 
@@ -188,12 +226,10 @@ impl<'a> Judges<'a> {
             name,
             design: self.plan.design_of_sequences(workload.protocol()).map_err(Fault::broken)?.stated,
             mutant: None,
-            is_thorough: true,
-            truncates: self.plan.truncates,
+            accepts_fixed: true,
             cancelled: self.cancelled,
         };
         let default = match workload {
-            _ if fuzzer.has_own_cleaner() => OWN_CLEANER_SEEDS,
             Workload::Tiering => TIERING_SEEDS,
             _ => COMPARISON_SEEDS,
         };

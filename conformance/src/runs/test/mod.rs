@@ -33,7 +33,8 @@ use crate::assessment::promises::Judged;
 use crate::assessment::scope::Scope;
 use crate::assessment::{Assessment, Requirements, Tested, kips};
 use crate::judges::Mode;
-use crate::judges::sequences::{COMPARISONS, LOG_PROMISES, add_traces};
+use crate::judges::log::judge::add_traces;
+use crate::judges::sequences::COMPARISONS;
 use crate::judges::traces::TraceJudge;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
@@ -56,6 +57,8 @@ pub(crate) struct Request<'a> {
     pub(crate) seed: u64,
     pub(crate) count: Option<u64>,
     pub(crate) jobs: Option<usize>,
+    /// True if the first new failure ends the run.
+    pub(crate) fails_fast: bool,
     /// The folder for the history of each broken promise.
     pub(crate) out: &'a Path,
     /// The expectation list.
@@ -82,7 +85,7 @@ pub(crate) fn run(request: &Request<'_>, open: Open<'_>) -> Result<Assessment, V
 }
 
 fn check_allowed(allowed: &[String]) -> Result<(), String> {
-    let promises = Mode::all().into_iter().flat_map(|mode| mode.promises).chain(&LOG_PROMISES).chain(&COMPARISONS);
+    let promises = Mode::all().into_iter().flat_map(|mode| mode.promises).chain(&COMPARISONS);
     let known: BTreeSet<_> = promises.map(|promise| promise.name).collect();
     match allowed.iter().find(|name| !known.contains(name.as_str())) {
         Some(name) => Err(unknown("promise", name, known)),
@@ -129,12 +132,14 @@ fn assess(
     }
 
     let output = Output { folder: request.out, errors: Vec::new() };
-    let mut runner = Judges { request, plan: &plan, subject, cancelled: &cancelled, spinner, output };
+    let mut runner =
+        Judges { request, plan: &plan, subject, cancelled: &cancelled, spinner, output, has_failed_fast: false };
     let checks = runner.smoke();
     let mut run = runner.traces(&TraceJudge { subject, request: &asked }, &traces)?;
     histories.extend(twins::histories(&run, view, &plan, &requirements, &mut runner.output.errors));
     let traces: Vec<_> = traces.into_iter().map(|planned| planned.trace).collect();
     let tests: Vec<_> = by_histories.iter().map(|(_, test)| *test).collect();
+    runner.note_results(checks.iter().chain(&run.results));
     let mut judged = match run.gave_up.is_none().then(|| runner.histories(&histories, &tests)) {
         Some(Err(fault)) if fault.kind != FaultKind::Interrupted => return Err(fault),
         played => played.and_then(Result::ok).unwrap_or_default(),
@@ -148,15 +153,19 @@ fn assess(
 
     let excuse = release.map_or_default(|release| format!("It is excused, because {release} has it too."));
     let unfit = plan.unfit(&traces).into_iter().filter(|_| plan.is_whole).collect();
-    let tested = Tested { judged, excuse, left_out, unfit };
+    let mut tested = Tested { judged, excuse, left_out, unfit };
     requirements.claimed = plan.claimed();
     for (protocol, _) in &tested.unfit {
         requirements.claimed.remove(protocol);
         requirements.named.remove(protocol);
     }
+    if runner.has_failed_fast {
+        requirements = Requirements::default();
+        tested.left_out = vec!["Everything after the first failure. Run `test` without --fail-fast.".to_owned()];
+    }
     let mut assessment = Assessment {
         command: ["test".to_owned(), request.flags.clone()],
-        is_filtered: !plan.is_whole || !request.protocols.is_empty() || run.interrupted,
+        is_filtered: !plan.is_whole || !request.protocols.is_empty() || run.interrupted || runner.has_failed_fast,
         accepts_release: release.is_some(),
         requirements,
         tested: Some(tested),

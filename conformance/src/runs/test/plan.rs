@@ -10,10 +10,8 @@ use fencepost_fixtures::{Document, Protocol};
 
 use super::Request;
 use crate::assessment::promises::{BugTest, Judged, PromiseResult};
-use crate::assessment::situations::COMMITTED;
 use crate::fuzz::Workload;
 use crate::judges::Mode;
-use crate::judges::replicas::{MAJORITY, THIRD};
 use crate::protocols::with_trace;
 use crate::replay::bugs::{fixes, records_a_bug};
 use crate::replay::built_in::built_in;
@@ -23,7 +21,7 @@ use crate::replay::document::replay_document;
 use crate::replay::plan::judged_by_promises;
 use crate::replay::result::TraceResult;
 use crate::subjects::{Instance, Subject};
-use crate::targets::{Abilities, Fault, Feature, Hello, Kind, Settings};
+use crate::targets::{Abilities, CommitRule, Fault, Feature, Hello, Kind, Settings};
 
 const TRUNCATION: &str = include_str!("truncation.yaml");
 /// The folder of the traces that judge only a follower's log.
@@ -73,7 +71,7 @@ impl<'a> Plan<'a> {
             Self { request, subject, abilities, hello, declared, is_whole, protocols, truncates, without_histories };
 
         // A log that has not declared `truncate` may crash in it, which costs nothing.
-        if !truncates && plan.hello.has_own_cleaner() && plan.protocols.contains(&Protocol::Compaction) {
+        if !truncates && plan.hello.has_own_cleaner() && plan.hello.protocols.contains(&Protocol::Compaction) {
             let probe = Reader::new().stream("probe", TRUNCATION.as_bytes()).next();
             let probe = probe.expect("the file has a trace").expect("the trace is valid").document;
             let played =
@@ -93,9 +91,9 @@ impl<'a> Plan<'a> {
         workload.design(&self.release().map_or("fixed".to_owned(), |release| release.0.to_string()))
     }
 
-    /// The release whose rules give the responses of the random sequences, and that a target with variants runs in them.
+    /// The design whose rules give the responses of the random sequences, and that a target with variants runs in them.
     pub(super) fn release_of_sequences(&self) -> String {
-        self.release().unwrap_or_else(Release::baseline).0.to_string()
+        self.release().map_or("fixed".to_owned(), |release| release.0.to_string())
     }
 
     pub(super) fn design_of_sequences(&self, protocol: Protocol) -> Result<TargetDesign, String> {
@@ -118,6 +116,7 @@ impl<'a> Plan<'a> {
             && mode.features.iter().all(|feature| self.hello.features.contains(feature))
             && !self.without_histories.contains_key(&mode.protocol())
             && self.design(mode.workload).is_ok()
+            && (mode.workload != Workload::Compaction || self.hello.has_own_cleaner())
     }
 
     /// The workloads that get random sequences with the reference's responses.
@@ -127,7 +126,8 @@ impl<'a> Plan<'a> {
             self.abilities.is_driven
                 && self.protocols.contains(&workload.protocol())
                 && self.hello.kinds.contains(&Kind::Wire)
-                && (is_by_contract || self.release().is_some())
+                && !is_by_contract
+                && self.release().is_some()
                 && workload.has_its_features_in(&self.hello)
                 && self.design(*workload).is_ok()
         })
@@ -154,13 +154,13 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// True if this built-in trace judges the target fairly, and `--allow` does not leave it out.
+    /// True if this built-in trace judges the target fairly, and its greeting does not rule it out.
     pub(super) fn suits(&self, trace: &Document) -> bool {
         let (id, is_exact) = (trace.header().id.as_str(), self.release().is_some());
         let folder = id.strip_prefix(CONVERGENCE).and_then(|rest| rest.split('/').next());
-        let is_allowed = (folder == Some("minority") && self.allows(MAJORITY))
-            || (folder == Some("unclean") && self.allows(COMMITTED))
-            || (folder.is_some() && self.allows(THIRD) && has_third_replica(trace));
+        let is_ruled_out = (folder == Some("minority") && self.hello.commit_rule == CommitRule::Majority)
+            || (folder == Some("unclean") && self.hello.commit_rule != CommitRule::Isr)
+            || (folder.is_some() && self.hello.replicas < 3 && has_third_replica(trace));
         let suits = match with_trace!(trace, |it| matches!(it.body, Body::Function(_))) {
             _ if !self.subject.can_play(trace) => false,
             _ if is_exact => true,
@@ -169,7 +169,7 @@ impl<'a> Plan<'a> {
             true => self.hello.kinds.contains(&Kind::Function) && !records_a_bug(trace),
             false => self.judges_outcome(id) && !records_a_bug(trace),
         };
-        suits && !is_allowed
+        suits && !is_ruled_out
     }
 
     /// The protocols that need evidence although the user has not named them. Every broker has a group coordinator.
@@ -259,6 +259,9 @@ impl<'a> Plan<'a> {
             );
         }
         for mode in Mode::all().iter().filter(|mode| self.protocols.contains(&mode.protocol()) && !self.plays(mode)) {
+            if mode.workload == Workload::Compaction {
+                continue;
+            }
             let lacking = mode.features.iter().filter(|feature| !self.hello.features.contains(feature));
             let wire = (!self.hello.kinds.contains(&Kind::Wire)).then(|| "the kind `wire`".to_owned());
             let needs: Vec<_> =

@@ -103,6 +103,14 @@ impl Application {
         });
     }
 
+    /// An idle application gets the line `close` at once, and a busy one as the answer to its record.
+    pub(super) fn close(&mut self) {
+        self.is_closing = true;
+        if !self.is_busy() {
+            self.process.write("close");
+        }
+    }
+
     /// Returns the records that the application may now finish.
     pub(super) fn resume(&mut self) -> Vec<(Partition, i64)> {
         let finished = std::mem::take(&mut self.busy_with);

@@ -40,6 +40,8 @@ pub enum Harm {
     HiddenRead,
     #[strum(serialize = "committed without its epoch")]
     NoEpoch,
+    #[strum(serialize = "omitted a required event")]
+    Omission,
 }
 
 impl Harm {
@@ -60,6 +62,7 @@ impl Harm {
             Self::OwnRepeat => "Without a seek, the application gets no record below the client's own commit",
             Self::HiddenRead => "The application gets no marker, and under read_committed no aborted record",
             Self::Stall | Self::Exit => "The client reaches its assignment, and reads and commits all of it",
+            Self::Omission => "The client does what the scenario requires",
             Self::Invention => "The application gets only records that the client has fetched",
         }
     }
@@ -67,8 +70,8 @@ impl Harm {
     /// False if a play can go on after this harm, to find others. After a lost record or a second reader, every later
     /// event may be only its effect.
     pub(super) fn ends_the_play(self) -> bool {
-        use Harm::{Exit, Invention, ReleasedRead, Repeat, Rewind, Skip, Stall};
-        matches!(self, ReleasedRead | Rewind | Skip | Repeat | Stall | Exit | Invention)
+        use Harm::{Exit, Invention, Omission, ReleasedRead, Repeat, Rewind, Skip, Stall};
+        matches!(self, ReleasedRead | Rewind | Skip | Repeat | Stall | Exit | Invention | Omission)
     }
 
     /// True if a correct client does the same when its application seeks back just before a release.

@@ -408,9 +408,13 @@ impl Stage {
         if call.is_heartbeat() {
             // A busy application may hold records that the client can no longer take back.
             self.fenced_heartbeats = if is_fenced && !self.is_busy() { self.fenced_heartbeats + 1 } else { 0 };
+            // Those heartbeats say nothing about the partitions of a later membership.
+            if self.fenced_heartbeats >= FENCED_HEARTBEATS_LIMIT && self.group.client().is_none() {
+                self.ledgers.values_mut().for_each(Ledger::release);
+            }
         }
-        if self.fenced_heartbeats >= FENCED_HEARTBEATS_LIMIT {
-            self.ledgers.values_mut().for_each(Ledger::release);
+        if call.is_join() && error.is_none() {
+            self.fenced_heartbeats = 0;
         }
         if let (Some(race), Some(error)) = (self.scenario.reached_if, error) {
             self.progress.has_raced |= traits.kinds.contains(&race.request) && error.name() == race.error.to_string();

@@ -146,6 +146,8 @@ enum Status {
     Hoped(String),
     /// The scenario needs this request, and a client that sends such requests at all has reason to send one now.
     Awaited(RequestKind),
+    /// The scenario requires this. The string says what the client has omitted.
+    Required(String),
 }
 
 impl Stage {
@@ -158,7 +160,7 @@ impl Stage {
             let next = match self.attempt(&action) {
                 Status::Done => Vec::new(),
                 Status::Becomes(actions) => actions,
-                Status::Due(..) | Status::Hoped(_) | Status::Awaited(_) if is_starting => {
+                Status::Due(..) | Status::Hoped(_) | Status::Awaited(_) | Status::Required(_) if is_starting => {
                     return self.progress.actions.push_front((step, action));
                 }
                 Status::Due(partition, duty) if self.progress.has_waited(1.0) => {
@@ -180,11 +182,15 @@ impl Stage {
                     self.skip_to_the_end(never_sent(kind));
                     Vec::new()
                 }
+                Status::Required(detail) if self.progress.has_waited(1.0) => {
+                    self.finish(End::Failed(Violation { harm: Harm::Omission, partition: None, detail }));
+                    Vec::new()
+                }
                 Status::Due(partition, _) => {
                     self.probe(partition);
                     return self.progress.actions.push_front((step, action));
                 }
-                Status::Waits | Status::Hoped(_) | Status::Awaited(_) => {
+                Status::Waits | Status::Hoped(_) | Status::Awaited(_) | Status::Required(_) => {
                     return self.progress.actions.push_front((step, action));
                 }
             };
@@ -340,13 +346,16 @@ impl Stage {
                 self.running().trap = Some((partition, slow));
                 return Status::Becomes(vec![Action::Trap(partition)]);
             }
-            Step::Resume | Step::Close => {
-                self.running().is_closing = matches!(step, Step::Close);
+            Step::Resume => {
+                self.running().is_closing = false;
                 if self.is_busy() {
-                    let event =
-                        if matches!(step, Step::Close) { "closes the consumer" } else { "finishes its slow record" };
-                    self.history.add([], "the application", event.to_owned());
+                    self.history.add([], "the application", "finishes its slow record".to_owned());
                 }
+                self.resume();
+            }
+            Step::Close => {
+                self.history.add([], "the application", "closes the consumer".to_owned());
+                self.running().close();
                 self.resume();
             }
             Step::Restart => {
@@ -382,6 +391,7 @@ impl Stage {
                 self.ledgers.values_mut().for_each(|ledger| ledger.is_staged = false);
             }
             Step::Await(condition) => return self.check(condition),
+            Step::Require(condition) => return self.require(condition),
             Step::Allow(condition) if matches!(self.check(condition), Status::Done) => {}
             Step::Allow(_) => return self.pause(CHANCE),
             Step::Pause(duration_ms) => return self.pause(Duration::from_millis(duration_ms.into())),
@@ -412,6 +422,19 @@ impl Stage {
             return Status::Hoped(never_sent(kind));
         }
         Status::Awaited(kind)
+    }
+
+    /// What a scenario only hopes for in `await` is a duty here.
+    fn require(&mut self, condition: Condition) -> Status {
+        let is_closing = self.running().is_closing && self.running().exit_status().is_none();
+        match self.check(condition) {
+            Status::Hoped(_) | Status::Awaited(_) if is_closing && condition != Condition::Exited => {
+                Status::Hoped("the program does not exit after the line `close`".to_owned())
+            }
+            Status::Hoped(omission) => Status::Required(omission),
+            Status::Awaited(kind) => Status::Required(never_sent(kind)),
+            other => other,
+        }
     }
 
     fn check(&mut self, condition: Condition) -> Status {

@@ -24,8 +24,7 @@ fn a_panic_of_the_reference_names_its_seed_and_leaves_a_trace_that_repeats_it() 
             name: "kafka-4.4".to_owned(),
             design: fencepost_fixtures::Design::variant("kafka-4.4"),
             mutant: None,
-            is_thorough: false,
-            truncates: false,
+            accepts_fixed: false,
             cancelled: &cancelled,
         };
         let campaign = fuzzer.run(&mut [0, seed].into_iter()).unwrap();

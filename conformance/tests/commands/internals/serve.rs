@@ -54,7 +54,7 @@ fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
 fn every_default_trace_plays() {
     let defaults =
         select_batch_by_batch(&DEFAULT_TRACES.map(str::to_owned), true, None, &mut Requirements::default()).unwrap();
-    assert_eq!(defaults.len(), 28 + 2 * built_in().len());
+    assert_eq!(defaults.len(), 28 + 12 + 2 * built_in().len());
     for fixture in defaults {
         let play = simulate(&Script::of(&fixture.document).unwrap(), Rules::STRICT);
         assert!(play.is_decisive && play.outcome.is_safe(), "{}: {play:?}", fixture.id());

@@ -5,18 +5,21 @@ use fencepost_fixtures::replication::{Answer, Receive, Replication};
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::message::{Content, Message};
 use fencepost_reference::replica::names::{BrokerId, Node};
+use fencepost_reference::replica::observe::ReplicaRole;
 
 use super::Cluster;
 use super::cluster::broken;
 use crate::targets::{Answered, Fault, Reply};
 
 impl Cluster {
-    /// The broker's earlier request to this peer times out, and its fetcher runs.
+    /// The broker's fetcher runs. If it follows this peer, its earlier request times out first.
     pub(super) fn send(&mut self, id: BrokerId, peer: &BrokerName) -> Result<Reply<Replication>, Fault> {
         let peer = Node::Broker(self.names.id(peer)?);
         let broker = self.broker(id)?;
+        let seen = broker.observe().map_err(|error| Fault::broken(error.to_string()))?;
+        let is_leader = seen.is_some_and(|seen| seen.role == ReplicaRole::Leader);
         for (to, correlation) in broker.outstanding() {
-            if to == peer {
+            if to == peer && !is_leader {
                 broker.handle(Input::Fail(correlation)).map_err(|error| broken(&error))?;
             }
         }

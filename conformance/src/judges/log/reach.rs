@@ -5,11 +5,10 @@
 
 use fencepost_fixtures::compaction::{Compaction, Isolation, Operation, Read};
 
-use super::super::comparing::answered_phrase;
-use super::super::{End, is_internal_error};
-use super::Play;
+use super::play::Play;
 use crate::protocols::compaction::phrases;
 use crate::replay::cause::Promise;
+use crate::replay::replayer::{End, answered_phrase, is_internal_error};
 use crate::targets::{Action, Answered};
 
 impl Play<'_, '_> {

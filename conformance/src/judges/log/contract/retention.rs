@@ -32,6 +32,11 @@ impl Retention {
         self.started.map(|(from_ms, _)| from_ms)
     }
 
+    /// The earliest time at which it can be over.
+    pub(super) fn deadline_ms(self) -> Option<i64> {
+        self.started.map(|(from_ms, shortest_ms)| from_ms.saturating_add(shortest_ms))
+    }
+
     pub(super) fn may_be_over(self, now_ms: i64, setting_ms: i64) -> bool {
         self.started.is_some_and(|(from_ms, shortest_ms)| now_ms >= from_ms.saturating_add(shortest_ms.min(setting_ms)))
     }

@@ -2,42 +2,39 @@
 //!
 //! [`Contract`] never cleans. It remembers every write, decides which records may be gone by now, and compares that
 //! with what a consumer reads.
+//!
+//! | Subject | File |
+//! |---|---|
+//! | the records, and which of them may go | this one |
+//! | the time for which a tombstone or a marker stays | `retention`, `markers` |
+//! | reads and lookups | `reads` |
+//! | the right responses to all other operations | `responses`, `producers` |
+//! | truncations and lost records | `cuts` |
 
+mod cuts;
 mod markers;
+pub(super) mod producers;
+mod reads;
+mod responses;
+mod retention;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use fencepost_fixtures::compaction::{
-    Answer, Append, CleanupPolicy, Configure, Crash, Isolation, LogRecord, Operation, Read, TimestampType,
-    TransactionResult,
+    Append, CleanupPolicy, Configure, Crash, LogRecord, Operation, TimestampType, TransactionResult,
 };
 use fencepost_fixtures::names::{ProducerName, RecordName};
 
-use super::retention::Retention;
+use self::producers::Producers;
+pub(super) use self::reads::WrongRead;
+use self::retention::Retention;
 use crate::protocols::compaction::phrases;
 use crate::replay::cause::Promise;
 use crate::replay::situations;
-use crate::targets::Place;
-
-/// The most tombstones whose times a failure shows.
-const TOMBSTONES_SHOWN: usize = 5;
 
 /// A broken promise, and what the client should have seen.
 pub(super) type Owed = (Promise, String);
-
-/// A wrong response to a read.
-pub(super) struct WrongRead {
-    pub(super) breach: Owed,
-    /// The offset of the record that the response lacks, although it must stay in the log.
-    pub(super) missing: Option<i64>,
-}
-
-impl From<Owed> for WrongRead {
-    fn from(breach: Owed) -> Self {
-        Self { breach, missing: None }
-    }
-}
 
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Entry {
@@ -46,8 +43,6 @@ struct Entry {
     key: Option<usize>,
     batch: Range<i64>,
     producer: Option<ProducerName>,
-    /// The batch's producer epoch and first sequence number, if the trace states them.
-    header: (Option<i16>, Option<i32>),
     is_transactional: bool,
     timestamp_ms: i64,
     appended_ms: i64,
@@ -86,6 +81,7 @@ struct Marker {
     is_shown: bool,
 }
 
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Contract {
     entries: Vec<Entry>,
     /// Every step compares all keys, which is faster with their numbers.
@@ -94,12 +90,25 @@ pub(super) struct Contract {
     pub(super) now_ms: i64,
     pub(super) start: i64,
     pub(super) end: i64,
-    high_watermark: i64,
+    /// The log may end anywhere from here to `end`, if it has restarted after a truncation left a gap below its end.
+    pub(super) lowest_end: i64,
+    /// The end of the last batch that the log must have on its disk.
+    stored_end: i64,
+    /// The log may have flushed the records below this offset, so a crash cannot lose them.
+    pub(super) flushed: i64,
+    /// The cleaner may have rewritten the batches below this offset.
+    cleaned_below: i64,
+    pub(super) producers: Producers,
+    pub(super) high_watermark: i64,
     /// The highest high watermark so far. A restart lowers the high watermark, but its records stay replicated.
     replicated: i64,
+    /// The markers below this offset may count as replicated. Kafka's snapshots do not say which ones are.
+    decided: i64,
     pub(super) retention_ms: i64,
     pub(super) lag_ms: i64,
     pub(super) is_compacted: bool,
+    /// True if the policy has `delete`.
+    pub(super) may_delete: bool,
     has_append_times: bool,
     has_cleaned: bool,
     /// The promises that a read has seen kept after a cleaning.
@@ -116,11 +125,18 @@ impl Contract {
             now_ms: configure.now_ms,
             start: 0,
             end: 0,
+            lowest_end: 0,
+            stored_end: 0,
+            flushed: 0,
+            cleaned_below: 0,
+            producers: Producers::new(configure),
             high_watermark: 0,
             replicated: 0,
+            decided: 0,
             retention_ms: configure.delete_retention_ms,
             lag_ms: configure.min_compaction_lag_ms.unwrap_or(0),
             is_compacted: configure.cleanup_policy.as_ref().is_none_or(|it| it.contains(&CleanupPolicy::Compact)),
+            may_delete: configure.cleanup_policy.as_ref().is_some_and(|it| it.contains(&CleanupPolicy::Delete)),
             has_append_times: configure.timestamp_type == Some(TimestampType::LogAppendTime),
             has_cleaned: false,
             tested: BTreeSet::new(),
@@ -132,12 +148,20 @@ impl Contract {
     pub(super) fn apply(&mut self, operation: &Operation, first: Option<i64>) {
         self.situations.extend(self.situation_of(operation, first));
         // A retry gets the offset of its first attempt.
-        match (operation, first.filter(|first| *first >= self.end)) {
+        match (operation, first.filter(|first| *first >= self.lowest_end)) {
             (Operation::Append(append), Some(first)) => self.append(append, first),
+            (Operation::Append(_), None) => self.note_refusal(operation),
             (Operation::EndTransaction(end), Some(offset)) => {
-                let (producer, result) = (end.producer.clone(), end.result);
-                self.markers.push(Marker { offset, producer, result, retention: Retention::NEW, is_shown: false });
-                self.end = offset.saturating_add(1);
+                self.producers.note_marker(end, offset, self.now_ms);
+                let producer = end.producer.clone();
+                self.markers.push(Marker {
+                    offset,
+                    producer,
+                    result: end.result,
+                    retention: Retention::NEW,
+                    is_shown: false,
+                });
+                self.extend(offset, offset.saturating_add(1));
             }
             (Operation::HighWatermark(offset), _) => self.high_watermark = self.end.min(*offset),
             (Operation::ClockMs(now_ms), _) => self.now_ms = *now_ms,
@@ -145,26 +169,50 @@ impl Contract {
             (Operation::DeleteRecords(offset), _) => self.start = self.start.max(*offset),
             (Operation::Truncate(offset), _) => self.truncate(*offset),
             (Operation::Crash(Crash { loses_from: Some(offset), .. }), _) => {
-                self.truncate(*offset);
-                self.high_watermark = self.start;
+                self.truncate(self.batch_start(*offset));
+                self.restart();
             }
-            (Operation::Crash(_) | Operation::Restart(_), _) => self.high_watermark = self.start,
+            (Operation::Crash(_) | Operation::Restart(_), _) => self.restart(),
             (Operation::Alter(alter), _) => {
                 self.retention_ms = alter.delete_retention_ms.unwrap_or(self.retention_ms);
                 self.lag_ms = alter.min_compaction_lag_ms.unwrap_or(self.lag_ms);
                 if let Some(policy) = &alter.cleanup_policy {
                     self.is_compacted = policy.contains(&CleanupPolicy::Compact);
+                    self.may_delete = policy.contains(&CleanupPolicy::Delete);
                 }
             }
             _ => {}
         }
+        if matches!(
+            operation,
+            Operation::Roll(_) | Operation::Clean(_) | Operation::DeleteRecords(_) | Operation::DeleteSegments(_)
+        ) {
+            self.flushed = self.end;
+        }
         self.replicated = self.replicated.max(self.high_watermark);
+        self.decided = self.decided.max(self.replicated);
+        self.producers.allow_forgetting(self.now_ms, self.start);
         self.allow_removals();
+    }
+
+    /// Notes an operation that has appended nothing.
+    pub(super) fn note_refusal(&mut self, operation: &Operation) {
+        if let Operation::Append(append) = operation {
+            self.producers.note_refusal(append);
+        }
+    }
+
+    /// Notes that the log has appended the offsets from `first` to before `end`.
+    fn extend(&mut self, first: i64, end: i64) {
+        self.decided = self.decided.min(first);
+        self.end = end;
+        self.lowest_end = end;
+        self.stored_end = end;
     }
 
     fn situation_of(&self, operation: &Operation, first: Option<i64>) -> Option<&'static str> {
         Some(match operation {
-            Operation::Append(_) if first? < self.end => situations::RETRY,
+            Operation::Append(_) if first? < self.lowest_end => situations::RETRY,
             Operation::EndTransaction(end) if end.result == TransactionResult::Abort => situations::ABORT,
             Operation::Clean(_) if self.open_producer().is_some() => situations::OPEN_TRANSACTION,
             Operation::Alter(_) => situations::SETTING_CHANGED,
@@ -177,7 +225,9 @@ impl Contract {
     }
 
     fn append(&mut self, append: &Append, first: i64) {
-        self.end = first.saturating_add_unsigned(append.records.len() as u64);
+        self.extend(first, first.saturating_add_unsigned(append.records.len() as u64));
+        let times_ms = append.records.iter().filter_map(|record| record.timestamp_ms);
+        self.producers.note_batch(append, first, times_ms.fold(self.now_ms, i64::min));
         let mut number = |key: &RecordName| {
             let next = self.keys.len();
             *self.keys.entry(key.clone()).or_insert(next)
@@ -187,7 +237,6 @@ impl Contract {
             key: record.key.as_ref().map(&mut number),
             batch: first..self.end,
             producer: append.producer.clone(),
-            header: (append.epoch, append.sequence),
             is_transactional: append.transactional,
             timestamp_ms: record.timestamp_ms.filter(|_| !self.has_append_times).unwrap_or(self.now_ms),
             appended_ms: self.now_ms,
@@ -202,18 +251,9 @@ impl Contract {
         self.entries.iter().find(|it| it.batch.contains(&offset)).map_or(offset, |it| it.batch.start)
     }
 
-    fn truncate(&mut self, offset: i64) {
-        let cut = self.batch_start(offset);
-        // The record that replaced a removed one may be cut off here.
-        self.entries.retain(|entry| entry.offset() < cut && !entry.is_gone);
-        self.markers.retain(|marker| marker.offset < cut);
-        for bound in [&mut self.end, &mut self.high_watermark, &mut self.replicated] {
-            *bound = cut.min(*bound);
-        }
-    }
-
     fn note_cleaning(&mut self) {
         self.has_cleaned = true;
+        self.cleaned_below = self.cleaned_below.max(self.decided);
         for entry in self.entries.iter_mut().filter(|entry| entry.offset() < self.replicated) {
             entry.has_passed_lag = !entry.is_within_lag(self.now_ms, self.lag_ms);
         }
@@ -225,7 +265,7 @@ impl Contract {
     }
 
     fn allow_removals(&mut self) {
-        let stable = self.stable_below(self.replicated);
+        let stable = self.highest_stable();
         for (index, is_replaced) in self.replaced(stable).into_iter().enumerate() {
             let entry = &self.entries[index];
             self.entries[index].may_be_gone =
@@ -277,7 +317,7 @@ impl Contract {
     fn is_aborted(&self, entry: &Entry) -> bool {
         let marker = || self.marker_after(entry.offset(), entry.producer.as_ref());
         entry.is_transactional
-            && marker().is_some_and(|it| it.result == TransactionResult::Abort && it.offset < self.replicated)
+            && marker().is_some_and(|it| it.result == TransactionResult::Abort && it.offset < self.decided)
     }
 
     fn first_undecided(&self, high_watermark: i64) -> Option<&Entry> {
@@ -286,134 +326,14 @@ impl Contract {
         })
     }
 
+    /// The highest last stable offset that the log can have had.
+    fn highest_stable(&self) -> i64 {
+        self.stable_below(self.decided).min(self.replicated)
+    }
+
     /// The last stable offset at this high watermark.
     fn stable_below(&self, high_watermark: i64) -> i64 {
         self.first_undecided(high_watermark).map_or(high_watermark, |entry| high_watermark.min(entry.offset()))
-    }
-
-    /// The offset up to which a consumer must get, and the one that it must not pass.
-    pub(super) fn limits(&self, isolation: Isolation) -> (i64, i64) {
-        match isolation {
-            Isolation::ReadUncommitted => (self.high_watermark, self.high_watermark),
-            Isolation::ReadCommitted => {
-                (self.stable_below(self.high_watermark), self.stable_below(self.replicated).min(self.high_watermark))
-            }
-        }
-    }
-
-    /// Judges the records of a read, and returns everything that is wrong. A read of single batches has ended at `next`.
-    pub(super) fn check_read(&mut self, read: &Read, records: &[LogRecord], next: Option<i64>) -> Vec<WrongRead> {
-        let mut wrongs = Vec::new();
-        let (reach, limit) = self.limits(read.isolation);
-        let is_hidden = |entry: &Entry| {
-            entry.offset() < read.from || (read.isolation == Isolation::ReadCommitted && self.is_aborted(entry))
-        };
-        let mut readable = self.entries.iter().filter(|entry| !is_hidden(entry) && entry.batch.start < limit);
-        if let Some(wrong) = records.iter().find(|record| !readable.any(|entry| entry.record == **record)) {
-            let wrong = phrases::record(wrong);
-            let expected = format!("only records that this consumer may read, in order, and not {wrong}");
-            wrongs.push((Promise::ReadsAreExact, expected).into());
-        }
-        let is_skipped = |entry: &&Entry| {
-            let is_ahead = entry.batch.start >= limit && (read.from..next.unwrap_or(0)).contains(&entry.offset());
-            is_ahead && !entry.may_be_gone
-        };
-        if let Some(skipped) = self.entries.iter().find(is_skipped) {
-            wrongs
-                .push(skipped.breach(Promise::ReadsAreExact, "is not readable yet, so `next` must not pass it").into());
-        }
-        // A read that does not advance claims that nothing follows.
-        let until = next.filter(|next| *next > read.from || read.batches == Some(0)).unwrap_or(i64::MAX);
-        let is_covered = |entry: &Entry| !is_hidden(entry) && entry.batch.end <= reach && entry.offset() < until;
-        let covered: Vec<_> = (0..self.entries.len()).filter(|index| is_covered(&self.entries[*index])).collect();
-        let stable = self.stable_below(self.replicated);
-        let replaced = self.replaced(stable);
-        let offsets: BTreeSet<_> = records.iter().map(|record| record.0).collect();
-        for &index in &covered {
-            let entry = &self.entries[index];
-            let is_gone = !offsets.contains(&entry.offset());
-            let kept: &[Promise] = match (self.protection(entry, stable, replaced[index]), is_gone) {
-                (Some((promise, why)), true) if !entry.may_be_gone => {
-                    // The record counts as gone only once `note_removal` confirms that.
-                    wrongs.push(WrongRead { breach: entry.breach(promise, why), missing: Some(entry.offset()) });
-                    continue;
-                }
-                (Some((promise, _)), false) => &[promise, Promise::ReadsAreExact],
-                (None, false) => &[],
-                (_, true) if entry.is_tombstone() => &[Promise::TombstoneRemoved, Promise::KeyStaysDeleted],
-                (_, true) => &[Promise::ValueRemoved],
-            };
-            if self.has_cleaned {
-                self.tested.extend(kept);
-            }
-            (self.entries[index].is_gone, self.entries[index].may_be_gone) = (is_gone, is_gone);
-        }
-        for index in covered {
-            if replaced[index] && offsets.contains(&self.entries[index].offset()) {
-                wrongs.extend(self.owe_deletion(index, stable).err().map(WrongRead::from));
-            }
-        }
-        self.allow_removals();
-        wrongs
-    }
-
-    /// The log has removed this record, although it had to stay. Later reads are not blamed for that again.
-    pub(super) fn note_removal(&mut self, offset: i64) {
-        let entry = self.entries.iter_mut().find(|entry| entry.offset() == offset).expect("a record that was written");
-        (entry.is_gone, entry.may_be_gone) = (true, true);
-    }
-
-    /// The clock, and the time from which the retention of each remaining tombstone can count.
-    pub(super) fn describe_times(&self, at: Place) -> String {
-        let mut text =
-            format!("at {at}, the time is {} ms, and delete.retention.ms is {}", self.now_ms, self.retention_ms);
-        let tombstones = self.entries.iter().filter(|entry| entry.is_tombstone() && !entry.is_gone);
-        for entry in tombstones.take(TOMBSTONES_SHOWN) {
-            let cleaned = entry.retention.started_ms().map_or("has not been cleaned".to_owned(), |started_ms| {
-                format!("was first cleaned at {started_ms} ms")
-            });
-            text = format!("{text}; {} {cleaned}", phrases::record(&entry.record));
-        }
-        text
-    }
-
-    /// A consumer that reads this value now has the whole retention to reach the tombstone that deletes it.
-    fn owe_deletion(&mut self, index: usize, stable: i64) -> Result<(), Owed> {
-        let value = &self.entries[index];
-        if value.is_gone || value.is_tombstone() || self.is_aborted(value) {
-            return Ok(());
-        }
-        let Some(tombstone) = self.successors(value, stable).last().filter(|it| it.is_tombstone()) else {
-            return Ok(());
-        };
-        if tombstone.is_gone {
-            return Err(value.breach(Promise::KeyStaysDeleted, "is gone, because its tombstone is"));
-        }
-        let index = self.entries.partition_point(|entry| entry.offset() < tombstone.offset());
-        self.entries[index].retention.postpone();
-        Ok(())
-    }
-
-    /// A lookup by time must pass no readable record from that time on, and must return a record's own timestamp.
-    pub(super) fn check_look_up(&mut self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Owed> {
-        self.tested.insert(Promise::TimestampsKept);
-        let (reach, limit) = self.limits(isolation);
-        if let Some(at) = found.first.filter(|at| *at < self.start || self.batch_start(*at) >= limit) {
-            return Err((Promise::TimestampsKept, format!("an offset that this consumer may read, and not {at}")));
-        }
-        for entry in self.entries.iter().filter(|entry| entry.offset() >= self.start) {
-            let matches = entry.timestamp_ms >= time_ms;
-            let is_passed =
-                !entry.is_gone && entry.batch.end <= reach && found.first.is_none_or(|at| entry.offset() < at);
-            let is_found = found.first == Some(entry.offset());
-            if (is_passed && matches) || (is_found && !(matches && found.timestamp_ms == Some(entry.timestamp_ms))) {
-                let verb = if matches { "is found" } else { "is passed" };
-                return Err(
-                    entry.breach(Promise::TimestampsKept, &format!("{verb}, with the time {}", entry.timestamp_ms))
-                );
-            }
-        }
-        Ok(())
     }
 
     /// The first tombstone below `end` that is still readable, or else the first such value that has been replaced.
@@ -457,19 +377,21 @@ impl Contract {
         times.clone().min() != times.max()
     }
 
-    /// True if `answer` has the offsets of an earlier batch with the same producer, epoch and sequence numbers.
-    pub(super) fn is_retry(&self, append: &Append, answer: &Answer) -> bool {
-        let mut own = self.entries.iter().filter(|entry| entry.producer == append.producer);
-        own.any(|entry| {
-            entry.header == (append.epoch, append.sequence)
-                && append.sequence.is_some()
-                && entry.batch.clone().count() == append.records.len()
-                && (answer.first, answer.last) == (Some(entry.batch.start), Some(entry.batch.end - 1))
-        })
+    /// The times at which the lag or the retention of a remaining record or marker can end.
+    pub(super) fn deadlines_ms(&self) -> BTreeSet<i64> {
+        let left = self.entries.iter().filter(|entry| !entry.is_gone);
+        let retentions = left.clone().filter(|entry| entry.is_tombstone()).map(|entry| entry.retention);
+        let retentions = retentions.chain(self.markers.iter().map(|marker| marker.retention));
+        let lags = left.map(|entry| entry.timestamp_ms.min(entry.appended_ms).saturating_add(self.lag_ms));
+        retentions.filter_map(Retention::deadline_ms).chain(lags).filter(|time_ms| *time_ms > self.now_ms).collect()
+    }
+
+    pub(super) fn timestamps_ms(&self) -> impl Iterator<Item = i64> {
+        self.entries.iter().map(|entry| entry.timestamp_ms)
     }
 
     pub(super) fn latest_time_ms(&self) -> i64 {
-        self.entries.iter().map(|entry| entry.timestamp_ms).fold(self.now_ms, i64::max)
+        self.timestamps_ms().fold(self.now_ms, i64::max)
     }
 
     pub(super) fn has_transactions(&self) -> bool {
@@ -490,10 +412,6 @@ impl Contract {
         }
         let batches = transactions.values().map(|entries| entries.chunk_by(|one, next| one.batch == next.batch));
         batches.filter_map(|own| own.skip(1).last()).flatten().filter_map(|entry| entry.record.1.clone()).collect()
-    }
-
-    pub(super) fn has_marker_from(&self, offset: i64) -> bool {
-        self.markers.last().is_some_and(|marker| marker.offset >= offset)
     }
 
     /// A producer with an open transaction.

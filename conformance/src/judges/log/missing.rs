@@ -5,13 +5,12 @@
 
 use fencepost_fixtures::compaction::{Compaction, Isolation, Operation, Read};
 
-use super::super::End;
-use super::super::comparing::answered_phrase;
-use super::Play;
 use super::contract::WrongRead;
 use super::ending::filler;
+use super::play::Play;
 use crate::protocols::compaction::phrases;
 use crate::replay::cause::Promise;
+use crate::replay::replayer::{End, answered_phrase};
 use crate::targets::{Action, Answered};
 
 impl Play<'_, '_> {
@@ -49,7 +48,7 @@ impl Play<'_, '_> {
     /// Nothing follows the record, so these writes give the read something to return. The second is for a log that lags.
     fn first_after_writes(&mut self, offset: i64) -> Result<Option<i64>, End> {
         let write = filler(self.unused_key(), "v".parse().ok());
-        for operation in [&write, &write, &Operation::HighWatermark(self.contract.end.saturating_add(2))] {
+        for operation in [&write, &write, &Operation::HighWatermark(self.contract.lowest_end.saturating_add(2))] {
             self.probe(operation)?;
         }
         self.first_from(offset)

@@ -1,4 +1,4 @@
-//! The cleanings that follow a trace, by which a cleaner must have removed what it may.
+//! The cleanings that end a trace or a history, by which a cleaner must have removed what it may.
 //!
 //! ```text
 //! cleanings              2 cleanings          cleanings                cleanings
@@ -12,11 +12,11 @@ use fencepost_fixtures::compaction::{
 };
 use fencepost_fixtures::names::RecordName;
 
-use super::super::End;
-use super::Play;
+use super::play::Play;
 use crate::replay::cause::{Mismatch, Promise};
+use crate::replay::replayer::End;
 use crate::replay::situations::RESTART_IN_EVERY_RETENTION;
-use crate::targets::{Feature, Place};
+use crate::targets::Feature;
 
 /// The cleanings that a log gets before its tombstones expire, and again afterwards. Each record of the trace adds one,
 /// because a cleaning may handle only one record.
@@ -30,16 +30,22 @@ const ROUNDING_STEPS: i64 = 25;
 /// A tombstone that outlives this many retentions counts as never expiring.
 const MUCH_LATER: i64 = 100_000;
 /// The clock is not set beyond the year 9999, where a log's own arithmetic may overflow.
-const LATEST_MS: i64 = 253_402_300_799_000;
+pub(super) const LATEST_MS: i64 = 253_402_300_799_000;
 
 impl Play<'_, '_> {
     pub(super) fn ending(&mut self) -> Result<(), End> {
-        self.remove_records()?;
-        if !self.run.hello.features.contains(&Feature::Restart) {
+        self.is_ending = true;
+        let end = self.remove_records().and_then(|()| self.optional_restarts());
+        self.is_ending = false;
+        end
+    }
+
+    fn optional_restarts(&mut self) -> Result<(), End> {
+        if !self.features.contains(&Feature::Restart) {
             return Ok(());
         }
         match self.restarts() {
-            // The trace itself has been judged.
+            // The steps themselves have been judged.
             Err(End::Inconclusive(_)) => Ok(()),
             end => end,
         }
@@ -51,7 +57,11 @@ impl Play<'_, '_> {
             self.restart_after_markers_expire()?;
         }
         // A lag advances the clock between two cleanings, so a whole retention could pass without a restart.
-        let is_due = has_own_restart && self.contract.is_compacted && self.contract.lag_ms == 0;
+        // A tiny offset map can keep a cleaner from reaching the tombstone within one retention.
+        let is_due = has_own_restart
+            && self.contract.is_compacted
+            && self.contract.lag_ms == 0
+            && self.configure.map_entries as usize >= CLEANINGS;
         if is_due
             && self.contract.leftover(self.contract.end).is_none_or(|(promise, _)| promise != Promise::TombstoneRemoved)
         {
@@ -62,7 +72,7 @@ impl Play<'_, '_> {
 
     /// A log that does not store its delete horizons never removes a tombstone if it restarts often enough.
     fn restart_in_every_retention(&mut self) -> Result<(), End> {
-        self.extra(&filler(self.unused_key(), None))?;
+        self.perform_next(&filler(self.unused_key(), None))?;
         let end = self.contract.end;
         let write = filler(self.unused_key(), "v".parse().ok());
         for _ in 0..RETENTIONS_WITH_A_RESTART {
@@ -81,18 +91,18 @@ impl Play<'_, '_> {
     }
 
     fn restart(&mut self) -> Result<(), End> {
-        match self.extra(&Operation::Restart(NoFields {})) {
-            Err(End::Inconclusive(_)) => self.extra(&Operation::Crash(Crash::default()))?,
+        match self.perform_next(&Operation::Restart(NoFields {})) {
+            Err(End::Inconclusive(_)) => self.perform_next(&Operation::Crash(Crash::default()))?,
             end => end?,
         }
-        self.extra(&Operation::HighWatermark(self.contract.end))
+        self.perform_next(&Operation::HighWatermark(self.contract.end))
     }
 
     /// A running log remembers a transaction's result, so a marker that goes before its records shows only in a restart.
     fn restart_after_markers_expire(&mut self) -> Result<(), End> {
         // A cleaner that asks only a transaction's last batch then takes the marker for unneeded.
         for key in self.contract.keys_of_last_batches() {
-            self.extra(&filler(Some(key), "v".parse().ok()))?;
+            self.perform_next(&filler(Some(key), "v".parse().ok()))?;
         }
         let write = filler(self.unused_key(), "v".parse().ok());
         self.clean_after(&write)?;
@@ -103,10 +113,10 @@ impl Play<'_, '_> {
     }
 
     fn remove_records(&mut self) -> Result<(), End> {
-        self.extra(&Operation::HighWatermark(self.contract.end))?;
+        self.perform_next(&Operation::HighWatermark(self.contract.lowest_end.max(self.contract.high_watermark)))?;
         while let Some(producer) = self.contract.open_producer() {
             let (result, coordinator_epoch) = (TransactionResult::Abort, self.coordinator_epoch);
-            self.extra(&Operation::EndTransaction(EndTransaction {
+            self.perform_next(&Operation::EndTransaction(EndTransaction {
                 producer,
                 result,
                 epoch: None,
@@ -189,14 +199,14 @@ impl Play<'_, '_> {
     /// Like Kafka's, a cleaner may do nothing unless the log has a new closed segment.
     fn clean_after(&mut self, write: &Operation) -> Result<(), End> {
         self.shows_preparation = self.last_write.replace(write.clone()).as_ref() != Some(write);
-        self.extra(write)?;
-        self.extra(&Operation::Roll(NoFields {}))?;
-        self.extra(&Operation::HighWatermark(self.contract.end))?;
+        self.perform_next(write)?;
+        self.perform_next(&Operation::Roll(NoFields {}))?;
+        self.perform_next(&Operation::HighWatermark(self.contract.end))?;
         self.shows_preparation = true;
         if self.contract.lag_ms > 0 {
             self.advance(self.contract.now_ms.saturating_add(self.contract.lag_ms).saturating_add(1))?;
         }
-        self.extra(&Operation::Clean(NoFields {}))?;
+        self.perform_next(&Operation::Clean(NoFields {}))?;
         self.look_ups.clone().iter().try_for_each(|look_up| self.perform(look_up))
     }
 
@@ -204,12 +214,7 @@ impl Play<'_, '_> {
         if to_ms > LATEST_MS {
             return Err(End::other("the trace's records do not expire before the year 10000"));
         }
-        if to_ms > self.contract.now_ms { self.extra(&Operation::ClockMs(to_ms)) } else { Ok(()) }
-    }
-
-    fn extra(&mut self, operation: &Operation) -> Result<(), End> {
-        self.at = Place::step(self.at.step.max(self.steps) + 1);
-        self.perform(operation)
+        if to_ms > self.contract.now_ms { self.perform_next(&Operation::ClockMs(to_ms)) } else { Ok(()) }
     }
 
     /// The key is short enough for the smallest `segment.bytes`.

@@ -1,0 +1,29 @@
+# The bugs of a coordinator, a replica or a log that break no promise of `test`, each with the reason (model-labelled).
+# Every other such bug that the reference can have must break one. No history has tiered storage, a controller's requests,
+# a replicated log with gaps or a classic group, and `serve` judges a consumer.
+
+# A coordinator
+KAFKA-20601: It needs a static member and a full group.
+KAFKA-20442: It changes only an epoch that no member sees, and needs a static member.
+KAFKA-20634: It needs a write of the coordinator that waits for its replicas, and a history's writes take effect at once.
+KAFKA-15449: It needs the transaction coordinator's verification.
+PR 9958: It needs a classic group.
+static-return: It needs a static member.
+late-heartbeat-takes-the-revocation-with-it: Its fix changes the client's requests, so no coordinator can avoid it.
+
+# A replica
+KAFKA-7128: The leader decides when a follower joins the ISR, and a driver's replicas only learn of that.
+KAFKA-7152: The leader decides when a follower leaves the ISR, and a driver's replicas only learn of that.
+KAFKA-13916: The controller decides whether a follower may join the ISR.
+KIP-903: The controller decides whether a follower may join the ISR.
+KIP-966: The controller decides which replica is elected.
+KAFKA-15583: It needs min.insync.replicas above 1, which a design without an ISR lacks.
+KAFKA-15608: It needs a move between log directories.
+stale-future-replica: It needs a move between log directories.
+KIP-207: It needs a consumer's request for the latest offset, and a driver shows only a high watermark.
+
+# A log
+KIP-890: It needs the transaction coordinator's verification.
+KIP-1228: It needs a marker with an outdated epoch, which only Kafka's exact responses test.
+KAFKA-20090: It needs a marker with the highest epoch, which only Kafka's exact responses test.
+follower-hides-abort: It needs a follower that copies a cleaned log.

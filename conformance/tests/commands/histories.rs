@@ -1,0 +1,183 @@
+//! The laws that hold for every kind of history: idle steps, features, lists, `--fail-fast`, and Kafka's own bugs.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_conformance::testing::judges::first_broken_promise;
+use fencepost_conformance::testing::{PlantedBug, planted_bugs};
+use fencepost_fixtures::trace::{Body, Trace};
+use fencepost_fixtures::{Document, Protocol, corpus, yaml};
+use serde_json::Value;
+
+use crate::sandbox::{Sandbox, assert_contains};
+use crate::test_command::{COORDINATOR, LOG, REPLICAS, RIGHT, TEST, WRONG, assert_fails_again, with_mistake};
+
+const REFUSES_OLDER_EPOCHS: (&str, &str) = ("<= member.epoch:", "== member.epoch:");
+const FORMER_HEADER: &str = "# fencepost-conformance test FILE --target COMMAND (or --bootstrap ADDRESS)\n";
+/// The models whose steps no history has. `serve` judges a consumer.
+const OTHER_MODELS: [&str; 5] = ["tiering", "controller", "gaps", "classic", "consumer"];
+/// The bugs of the five KIPs, and the one that shows whether a follower checks the epoch of a response.
+const ALWAYS_JUDGED: [&str; 7] =
+    ["KAFKA-1211", "KAFKA-6361", "KIP-320", "KAFKA-4545", "KAFKA-8522", "KIP-1251", "KAFKA-18991"];
+
+#[test]
+fn a_step_that_cannot_run_is_an_error_with_its_line_unless_an_earlier_release_has_saved_it() {
+    for (driver, steps, reason) in [
+        (COORDINATOR, ["join: a", "leave: b", "join: b"], "b has not joined"),
+        (COORDINATOR, ["join: a", "reconcile: a", "join: b"], "a has no partition to give up"),
+        (REPLICAS, ["elect: {leader: A}", "follow: A", "produce: 1\n- follow: B"], "A is the leader"),
+        (REPLICAS, ["elect: {leader: A}", "write: {at: B, records: 1}", "catch_up: B"], "B does not take itself"),
+        (REPLICAS, ["elect: {leader: A}", "deliver: {to: B}", "catch_up: B"], "no message to B"),
+        (LOG, ["roll: {}", "end_transaction: {producer: p, result: abort}", "tidy: {}"], "no open transaction"),
+    ] {
+        let sandbox = Sandbox::new();
+        sandbox.write("right.py", driver);
+        let play = |text: &str, exit| {
+            sandbox.write("h.yaml", text);
+            sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), exit)
+        };
+        let text = format!("steps:\n- {}\n", steps.join("\n- "));
+        let report = play(&text, 2);
+        assert_contains(&report, &format!("step 2 (`{}", steps[1].split(':').next().unwrap()));
+        assert_contains(&report, "h.yaml:3 could not run");
+        assert_contains(&report, reason);
+        play(&format!("{FORMER_HEADER}{text}"), 0);
+    }
+}
+
+#[test]
+fn a_response_after_its_time_out_arrives_only_on_request() {
+    let sandbox = Sandbox::new();
+    sandbox.write("right.py", REPLICAS);
+    sandbox.write("wrong.py", &REPLICAS.replace("\"network\", ", "\"network\", \"late_responses\", "));
+    let steps = "[elect: {leader: A}, write: {records: 1}, catch_up: B, elect: {leader: C}, write: {records: 1}, learn: B, \
+                 exchange: {follower: B, delay: B}, catch_up: B, write: {records: 1}, catch_up: A, catch_up: B, deliver_all: {}]";
+    sandbox.write("h.yaml", steps);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 0);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG}"), 1);
+}
+
+/// The requests of each history, without the traces and the smoke checks.
+fn histories_of(driver: &str, arguments: &str) -> BTreeSet<String> {
+    let sandbox = Sandbox::new();
+    sandbox.write("driver.py", driver);
+    let target = "--target \"sh -c 'tee -a requests | python3 driver.py'\"";
+    sandbox.run(&format!("{TEST} {arguments} {target} --count 2 --seed 6 || test $? = 2"), 0);
+    let requests = sandbox.read("requests").replace("{\"cmd\":\"bye\"}\n", "");
+    let plays = requests
+        .split("{\"cmd\":\"reset\"")
+        .filter(|play| play.lines().next().is_some_and(|it| it.contains("/history\"")));
+    plays.map(|play| play.split("{\"cmd\":\"hello\"").next().unwrap().to_owned()).collect()
+}
+
+/// So a mistake that fails without a feature also fails with it, in the same history.
+#[test]
+fn a_feature_only_adds_histories_and_an_allowed_promise_changes_none() {
+    for (driver, features, arguments, allowed) in [
+        (COORDINATOR, "\"timers\"", "", "converges"),
+        (REPLICAS, "\"restart\", \"power_loss\", ", "KIP-320", "third-replica,follows-minority-leader"),
+        (LOG, "\"transactions\", \"restart\", ", "", "record-kept"),
+    ] {
+        assert_contains(driver, features);
+        let without = histories_of(&driver.replace(features, ""), arguments);
+        let with = histories_of(driver, &format!("{arguments} --allow {allowed}"));
+        assert!(!without.is_empty() && without.is_subset(&with) && without.len() < with.len(), "{features}");
+    }
+}
+
+#[test]
+fn a_logs_failure_is_saved_with_one_line_per_step() {
+    let sandbox = with_mistake(LOG, ("settings.get(\"timestamp_type\") == \"log_append_time\"", "False"));
+    sandbox.run(&format!("{TEST} {WRONG} --fail-fast --out saved"), 1);
+    assert!(sandbox.run("cat saved/*", 0).lines().count() <= 9);
+    assert_fails_again(&sandbox, WRONG, RIGHT);
+}
+
+#[test]
+fn fail_fast_ends_the_run_at_the_first_failure_that_is_not_accepted() {
+    let sandbox = with_mistake(COORDINATOR, REFUSES_OLDER_EPOCHS);
+    let run = |flags: &str, exit| {
+        sandbox.run(&format!("{TEST} {WRONG} --fail-fast --json r.json {flags}"), exit);
+        serde_json::from_str::<Value>(&sandbox.read("r.json")).unwrap()["histories"][0]["histories"].as_u64().unwrap()
+    };
+    assert!(run("", 1) <= 2);
+    assert!(run("--count 1 --allow owner-accepted", 0) > 2);
+}
+
+#[test]
+fn a_list_of_another_release_keeps_its_reason_and_accepts_no_new_harm() {
+    let sandbox = with_mistake(COORDINATOR, REFUSES_OLDER_EPOCHS);
+    let list = "- trace: fencing/promise/owner-accepted\n  step: '0'\n  message: 'owner-accepted: expected kept, got broken'\n  \
+                harms:\n    the commit of an owner is refused (KIP-1251): short-7=5c0e19a7 0=e2b4407d\n  reason: We lack it.\n";
+    let line = format!("{TEST} {WRONG} --count 1 --expect known.yaml");
+    sandbox.write("known.yaml", list);
+    assert_contains(&sandbox.run(&line, 3), "names the histories of another release");
+    sandbox.run(&format!("{line} --update-expect"), 0);
+    assert_contains(&sandbox.read("known.yaml"), "reason: We lack it.");
+    sandbox.run(&line, 0);
+
+    sandbox.write("known.yaml", list);
+    sandbox.write("wrong.py", &COORDINATOR.replace(REFUSES_OLDER_EPOCHS.0, "< member.epoch:"));
+    assert_contains(&sandbox.run(&line, 3), "the list does not accept \"the commit of an owner is refused\"");
+    sandbox.run(&format!("{line} --update-expect"), 3);
+    assert_contains(&sandbox.read("known.yaml"), "not explained yet");
+}
+
+#[test]
+fn the_guide_names_every_refusal_that_a_log_must_give() {
+    let guide = include_str!("../../../docs/guide/test-a-log.md");
+    let mut missing = BTreeSet::new();
+    for fixture in corpus::read_where(|id| id.starts_with("compaction/")) {
+        let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = fixture.unwrap().document else {
+            continue;
+        };
+        for step in &behaviour.steps {
+            let refusals = step.refuse.iter().map(|refusal| (&refusal.operation, refusal.error));
+            for (operation, error) in refusals.chain(step.error.map(|error| (&step.operation, error))) {
+                // A log with its own cleaner gets neither raw bytes nor a follower's fetch.
+                let operation = serde_json::to_value(operation).unwrap();
+                if operation.get("append_bytes").or(operation.get("fetch")).is_none()
+                    && !guide.contains(&error.to_string())
+                {
+                    missing.insert(error.to_string());
+                }
+            }
+        }
+    }
+    assert_eq!(missing, BTreeSet::new());
+}
+
+fn reasons() -> BTreeMap<String, String> {
+    yaml::from_str(include_str!("../../bugs/unjudged.yaml")).unwrap()
+}
+
+fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
+    let folder = tempfile::tempdir().unwrap();
+    let count = std::env::var("FP_COUNT").map_or(40, |it| it.parse().unwrap());
+    let mut passing = Vec::new();
+    for bug in planted_bugs().into_iter().filter(|bug| !OTHER_MODELS.contains(&bug.model) && is_selected(bug)) {
+        let protocol = Protocol::ALL.into_iter().find(|protocol| protocol.name() == bug.model).unwrap();
+        let found = first_broken_promise(&bug, protocol, count, folder.path());
+        eprintln!("FP {} {} {found:?}", bug.model, bug.name);
+        if found.is_none() {
+            passing.push(bug.name);
+        }
+    }
+    assert_eq!(passing, [""; 0], "each needs a step that shows it, or a reason in unjudged.yaml");
+}
+
+#[test]
+fn the_bugs_of_the_kips_break_a_promise_and_every_reason_names_another_bug() {
+    let known: BTreeSet<_> = planted_bugs().into_iter().map(|bug| bug.name).collect();
+    assert!(ALWAYS_JUDGED.iter().all(|name| known.contains(name)));
+    for name in reasons().keys() {
+        assert!(known.contains(name.as_str()) && !ALWAYS_JUDGED.contains(&name.as_str()), "{name}");
+    }
+    assert_each_breaks_a_promise(|bug| ALWAYS_JUDGED.contains(&bug.name));
+}
+
+#[test]
+#[ignore = "runs in the release pass"]
+fn every_other_bug_breaks_a_promise_or_has_a_reason() {
+    let reasons = reasons();
+    assert_each_breaks_a_promise(|bug| !ALWAYS_JUDGED.contains(&bug.name) && !reasons.contains_key(bug.name));
+}
