@@ -135,14 +135,11 @@ def mistakes_in_implementations() -> Iterator[Passage]:
     lists = tomllib.loads((ROOT / "conformance/mistakes/round-5.toml").read_text(encoding="utf-8"))
     first = lists.pop("first_attempt")
     harmless = lists.pop("harmless")
-    not_judged = lists.pop("not_judged")
+    del lists["not_judged"]
     harmful = sum(map(len, lists.values())) - len(harmless)
     caught = first["caught"]
     text = f"of fencepost {first['fencepost']} caught **{caught} of the {harmful}** mistakes that can harm a client"
     yield Passage(JUDGES, r"of fencepost \S+ caught \*\*.+? \(\d+%\)", f"{text} ({caught / harmful:.0%})")
-    version = observations.read("mistakes")["round-5"]["fencepost"]
-    text = f"With histories for the misses, fencepost {version} caught {harmful - len(not_judged)}."
-    yield Passage(JUDGES, r"With histories for the misses, fencepost .+? caught \d+\.", text)
     yield Passage(README, r"`test` \[\d+ of \d+", f"`test` [{caught} of {harmful}")
 
 

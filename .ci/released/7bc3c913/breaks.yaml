@@ -3,3 +3,5 @@
 #
 #   "docs/tutorial.md: fencepost-model check KIP-279": Replace `--old` with `--new`.
 #   model/examples/own_protocol.rs: Add the method `reads` to your `impl Protocol`.
+conformance/examples/compacting_log/main.rs: End your `Hello { .. }` with `..Hello::named("NAME")`.
+conformance/drivers/rust-example: End your `Hello { .. }` with `..Hello::named("NAME")`.

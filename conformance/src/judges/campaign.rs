@@ -121,7 +121,8 @@ impl<J: Judge> Campaign for CampaignOf<J> {
         let mut scenarios = Vec::new();
         if turn.seeds.start == 0 {
             scenarios.extend(J::scenarios().into_iter().filter(is_fit));
-            self.tally.judged.scope = (!scenarios.is_empty()).then(|| format!("{} scenarios", scenarios.len()));
+            self.tally.judged.scope =
+                (!scenarios.is_empty()).then(|| format!("{} scenarios of {}", scenarios.len(), J::SUBJECT));
         }
         let seeds = turn.seeds.clone().inspect(|_| on_seed());
         let random = seeds.flat_map(|position| J::generate(first_seed.wrapping_add(position))).filter(is_fit);

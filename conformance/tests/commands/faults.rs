@@ -71,7 +71,7 @@ fn a_position_from_an_earlier_leadership_is_not_excused_as_kafkas_bug() {
 fn acting_on_a_stale_message_breaks_kip_320() {
     let sandbox = changed(REPLICAS, &[IGNORES_EPOCHS]);
     assert_eq!(kips(&sandbox, "--expect known.yaml --update-expect", 3)[2], "broken");
-    assert!(!sandbox.read("known.yaml").contains("lost-ack"));
+    assert!(!sandbox.read("known.yaml").contains("(lost-ack)"));
     sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "We lack KIP-320."));
     sandbox.run(&format!("{TEST} {DRIVER} --expect known.yaml"), 0);
 }

@@ -152,13 +152,10 @@ fn reasons() -> BTreeMap<String, String> {
 
 fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
     let folder = tempfile::tempdir().unwrap();
-    let count = std::env::var("FP_COUNT").map_or(40, |it| it.parse().unwrap());
     let mut passing = Vec::new();
     for bug in planted_bugs().into_iter().filter(|bug| !OTHER_MODELS.contains(&bug.model) && is_selected(bug)) {
         let protocol = Protocol::ALL.into_iter().find(|protocol| protocol.name() == bug.model).unwrap();
-        let found = first_broken_promise(&bug, protocol, count, folder.path());
-        eprintln!("FP {} {} {found:?}", bug.model, bug.name);
-        if found.is_none() {
+        if first_broken_promise(&bug, protocol, 40, folder.path()).is_none() {
             passing.push(bug.name);
         }
     }
@@ -169,9 +166,8 @@ fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
 fn the_bugs_of_the_kips_break_a_promise_and_every_reason_names_another_bug() {
     let known: BTreeSet<_> = planted_bugs().into_iter().map(|bug| bug.name).collect();
     assert!(ALWAYS_JUDGED.iter().all(|name| known.contains(name)));
-    for name in reasons().keys() {
-        assert!(known.contains(name.as_str()) && !ALWAYS_JUDGED.contains(&name.as_str()), "{name}");
-    }
+    let is_stale = |name: &String| !known.contains(name.as_str()) || ALWAYS_JUDGED.contains(&name.as_str());
+    assert_eq!(reasons().into_keys().filter(is_stale).collect::<Vec<_>>(), [""; 0]);
     assert_each_breaks_a_promise(|bug| ALWAYS_JUDGED.contains(&bug.name));
 }
 

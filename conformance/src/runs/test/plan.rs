@@ -71,7 +71,8 @@ impl<'a> Plan<'a> {
             Self { request, subject, abilities, hello, declared, is_whole, protocols, truncates, without_histories };
 
         // A log that has not declared `truncate` may crash in it, which costs nothing.
-        if !truncates && plan.hello.has_own_cleaner() && plan.hello.protocols.contains(&Protocol::Compaction) {
+        let has_log = plan.hello.protocols.contains(&Protocol::Compaction) && is_selected(&Protocol::Compaction);
+        if !truncates && plan.hello.has_own_cleaner() && has_log {
             let probe = Reader::new().stream("probe", TRUNCATION.as_bytes()).next();
             let probe = probe.expect("the file has a trace").expect("the trace is valid").document;
             let played =
