@@ -41,7 +41,7 @@ def report_of_a_test(old: Path, conformance: Path) -> None:
 
 
 def list_with_responses(old: Path, conformance: Path) -> None:
-    """The list names an earlier release's histories. An update keeps its reasons, and it then accepts only its responses."""
+    """The list names an earlier release's histories. An update keeps its reasons, and pins its responses."""
     test: list[str | Path] = [conformance, "test", wrong_target(old, REFUSES_OLDER_EPOCHS), "--count=3", "--out=saved"]
     migrated = old / "migrated.yaml"
     migrated.write_text((SAMPLES / "list.yaml").read_text())

@@ -220,7 +220,15 @@ class Driver:
     def handle(self, command: Json) -> Json:
         if command["cmd"] == "hello":
             about = {"protocol_version": 0, "name": "hash replica", "version": "1", "protocols": ["replication"]}
-            features = ["cluster", "convergence", "restart", "power_loss", "network", "late_responses", "high_watermarks"]
+            features = [
+                "cluster",
+                "convergence",
+                "restart",
+                "power_loss",
+                "network",
+                "late_responses",
+                "high_watermarks",
+            ]
             return {"hello": about | {"kinds": ["wire"], "features": features}}
         if command["cmd"] == "reset":
             settings = command["configure"]

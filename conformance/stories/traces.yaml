@@ -1,9 +1,10 @@
 # The story: append: A; append: {broker: A, kind: transactional}; end_transaction: A; append: A; elect: B; append: B; elect: A; elect: B; elect: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-0
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -574,11 +575,12 @@ steps:
       epochs: [[0, 0], [1, 4], [4, 5]]
 ---
 # The story: append: {broker: A, kind: transactional}; elect: B; append: B; end_transaction: B; elect: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-1
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -926,11 +928,12 @@ steps:
       epochs: [[0, 0], [1, 1], [2, 3]]
 ---
 # The story: append: {broker: A, kind: transactional}; append: A; elect: B; append: B; append: B; end_transaction: B; append: B
-schema: 1
+schema: 2
 id: consumer/stories/seed-2
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -1322,11 +1325,12 @@ steps:
       epochs: [[0, 0], [1, 2]]
 ---
 # The story: append: {broker: A, kind: transactional}; end_transaction: A; append: A; append: A; append: A; elect: B; append: B; append: B
-schema: 1
+schema: 2
 id: consumer/stories/seed-3
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -1784,11 +1788,12 @@ steps:
       epochs: [[0, 0], [1, 5]]
 ---
 # The story: append: {broker: A, kind: transactional}; elect: B; elect: A; elect: B; elect: A; end_transaction: A; append: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-4
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -2170,11 +2175,12 @@ steps:
       epochs: [[0, 0], [4, 1]]
 ---
 # The story: append: {broker: A, kind: transactional}; end_transaction: A; append: A; elect: B; append: B; append: B; append: B; elect: A; elect: B; append: B
-schema: 1
+schema: 2
 id: consumer/stories/seed-5
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -2750,11 +2756,12 @@ steps:
       epochs: [[0, 0], [1, 3], [3, 6]]
 ---
 # The story: append: A; append: A; append: A; append: A; append: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-6
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -2946,11 +2953,12 @@ steps:
   state: {consumer: {fetch_state: fetching, offset: 6, offset_epoch: 0, leader: A, leader_epoch: 0}}
 ---
 # The story: append: A; elect: B; elect: A; elect: B; elect: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-7
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -3191,11 +3199,12 @@ steps:
     B: {role: follower, leader_epoch: 4, log: [[0, 0, r0-0], [1, 4, r4-1]], high_watermark: 2, epochs: [[0, 0], [4, 1]]}
 ---
 # The story: append: {broker: A, kind: transactional}; elect: B; elect: A; end_transaction: A; elect: B; append: B
-schema: 1
+schema: 2
 id: consumer/stories/seed-8
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -3517,11 +3526,12 @@ steps:
       epochs: [[0, 0], [2, 1], [3, 2]]
 ---
 # The story: append: A; append: {broker: A, kind: transactional}; append: A; append: A; append: A; end_transaction: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-9
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -3740,11 +3750,12 @@ steps:
   state: {consumer: {fetch_state: fetching, offset: 7, offset_epoch: 0, leader: A, leader_epoch: 0}}
 ---
 # The story: append: A; append: A; append: A; elect: B; append: B; elect: A; append: A; elect: B; append: {broker: B, kind: transactional}; end_transaction: B; append: B
-schema: 1
+schema: 2
 id: consumer/stories/seed-10
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka
@@ -4435,11 +4446,12 @@ steps:
       epochs: [[0, 0], [1, 3], [2, 4], [3, 5]]
 ---
 # The story: append: {broker: A, kind: transactional}; elect: B; end_transaction: B; elect: A; append: A; elect: B; elect: A; append: A; append: A; append: A
-schema: 1
+schema: 2
 id: consumer/stories/seed-11
 title: A consumer reads each record once through random writes and clean elections
 protocol: consumer
-variant: kip-320
+design: {model: consumer, release: '4.4.0'}
+role: test
 holds_for:
 - kip-320
 - librdkafka

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Draw seeded random stories of a consumer, and write the checker's trace of each to traces.yaml. `serve` plays those."""
+"""Draw seeded random stories of a consumer, and write the checker's trace of each to traces.yaml for `serve`."""
 
 import argparse
 import random
@@ -17,7 +17,7 @@ OFFSETS_LIMIT = 6
 
 
 def story(seed: int) -> list[str]:
-    """Each story has its own mix of steps. Every election is clean, so a consumer must read each record exactly once."""
+    """Each story has its own mix of steps. Every election is clean, so a consumer must read each record once."""
     dice = random.Random(seed)
     weights = {verb: dice.choice([1, 2, 4]) for verb in ("append", "transactional", "end_transaction", "elect")}
     leader, is_open, offsets, elections = "A", False, 0, 0
@@ -37,7 +37,9 @@ def story(seed: int) -> list[str]:
         else:
             is_open = verb == "transactional" or (is_open and verb == "append")
             offsets += 1
-        steps.append(f"append: {{broker: {leader}, kind: transactional}}" if verb == "transactional" else f"{verb}: {leader}")
+        steps.append(
+            f"append: {{broker: {leader}, kind: transactional}}" if verb == "transactional" else f"{verb}: {leader}"
+        )
     # The last record shows whether the consumer has kept its position.
     return steps + [f"end_transaction: {leader}"] * is_open + [f"append: {leader}"]
 
@@ -46,7 +48,9 @@ def trace(checker: str, seed: int) -> str:
     steps = story(seed)
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, "story.yaml")
-        path.write_text("configuration: consumer/4.4\nsteps:\n" + "".join(f"- {step}\n" for step in steps), encoding="utf-8")
+        path.write_text(
+            "configuration: consumer/4.4\nsteps:\n" + "".join(f"- {step}\n" for step in steps), encoding="utf-8"
+        )
         command = [checker, "show", str(path), "--format", "yaml"]
         shown = subprocess.run(command, capture_output=True, text=True, check=False)
     if shown.returncode != 0:
