@@ -207,13 +207,22 @@ pub(super) fn play_histories_of_twins(
         jobs: None,
         out: Path::new("."),
         list: None,
+        fails_fast: false,
         flags: String::new(),
     };
     let plan = Plan::new(&request, subject, false)?;
     let cancelled = interruption_flag();
     let histories = twins::histories(run, view, &plan, requirements, errors);
     let output = Output { folder: request.out, errors: Vec::new() };
-    let mut runner = Judges { request: &request, plan: &plan, subject, cancelled: &cancelled, spinner, output };
+    let mut runner = Judges {
+        request: &request,
+        plan: &plan,
+        subject,
+        cancelled: &cancelled,
+        spinner,
+        output,
+        has_failed_fast: false,
+    };
     let judged = runner.histories(&histories, &[])?;
     errors.append(&mut runner.output.errors);
     Ok(judged)
