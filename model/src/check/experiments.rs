@@ -8,6 +8,7 @@ use fencepost_registry::Registry;
 use super::judge::{Judge, Remark};
 use super::outcome::Run;
 use crate::cause::Diagnosis;
+use crate::question::UnsafeRule;
 
 /// What the experiments on one run have shown.
 #[derive(Default)]
@@ -29,7 +30,9 @@ impl Experiments {
             remarks.push(Remark::Untested(None, advice));
         }
         // Only a pass needs to know that each change took effect.
-        if remarks.is_empty() && !judge.has_objection(run) {
+        let harms = run.job.baseline.as_ref().map_or_default(|other| UnsafeRule::all(&own.config, other, &own.policy));
+        let is_unsafe = harms.iter().any(|harm| harm.ruling.fails);
+        if remarks.is_empty() && !is_unsafe && !judge.has_objection(run) {
             remarks = own.missing_effects(run, registry, limits);
         }
         Self { remarks, refused_causes, seconds: start.elapsed().as_secs_f64() }
