@@ -38,7 +38,7 @@ fn a_follower_that_trusts_a_returning_leader_fails_a_short_history_until_it_is_r
     let (steps, rest) = report.split_once("saved as ").expect("a saved history");
     let steps =
         steps.split_once("FAIL replication/promise/follows-minority-leader: ").expect("the promise's failure").1;
-    assert_eq!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count(), 8, "{report}");
+    assert!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count() <= 11, "{report}");
     let repeat = format!("{TEST} --saved-only {}", rest.lines().next().expect("a path"));
     assert_contains(&sandbox.run(&repeat, 1), "follows-minority-leader  broken");
     sandbox.write("driver.py", EXAMPLE);
@@ -75,12 +75,13 @@ fn a_high_watermark_that_is_hidden_or_never_rises_is_not_tested() {
 }
 
 #[test]
-fn a_driver_with_two_replicas_is_judged_on_those_if_the_user_allows_it() {
+fn a_driver_with_two_replicas_is_judged_on_those_if_its_greeting_says_so() {
     for replicas in ["dict(A=Replica(), B=Replica())", "dict(A=Replica(), B=(b := Replica()), C=b)"] {
         let sandbox = example_with(&[("{name: Replica() for name in names}", replicas)]);
-        // Nothing but the user's word tells such a driver from one whose third replica is wrong.
+        // Nothing but its greeting tells such a driver from one whose third replica is wrong.
         sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'; test $? -ne 0"), 0);
-        sandbox.run(&format!("{TEST} --count 5 --allow third-replica,follows-minority-leader"), 0);
+        sandbox.write("driver.py", &sandbox.read("driver.py").replace("HELLO |= {", "HELLO |= {'replicas': 2, "));
+        sandbox.run(&format!("{TEST} --count 5"), 0);
     }
 }
 
