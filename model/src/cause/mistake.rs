@@ -20,6 +20,7 @@ use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::timeline::Timeline;
 use fencepost_registry::config::Question;
+use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
 use fencepost_registry::{ModelInstance, Registry};
 
@@ -87,7 +88,7 @@ impl Mistake {
 
         let case = Diagnoser::quick(registry).case_at(violating.instance, violating.path, violating.property);
         let fix = case.as_ref().and_then(|case| Fix::by_repair(registry, violating, case, &cause));
-        let fix = fix.or_else(|| Fix::by_fixed_variant(violating));
+        let fix = fix.or_else(|| Fix::by_fixed_variant(registry, violating));
         let runs = Comparison::new(violating, case.as_ref(), &cause, fix.as_ref());
         let mut rejection = case.as_ref().and_then(|case| rejection(case, &cause));
 
@@ -135,10 +136,22 @@ impl Fix {
         Some(Self { design, timeline, outcome: Some((instance, flags)) })
     }
 
-    fn by_fixed_variant(violating: ViolatingPath<'_>) -> Option<Self> {
-        let timeline = violating.instance.fixed_timeline(violating.path)?;
+    fn by_fixed_variant(registry: &Registry, violating: ViolatingPath<'_>) -> Option<Self> {
+        let ViolatingPath { instance, path, .. } = violating;
+        // A model's own fixed variant has its conditions, which would hide a violation that the question asks for.
+        let timeline = if instance.question().unconditional {
+            registry.configure(&in_fixed_variant(instance.question())).ok()?.instance.repeated(&instance.script(path))
+        } else {
+            instance.fixed_timeline(path)?
+        };
         Some(Self { design: "in the fixed variant".to_owned(), timeline, outcome: None })
     }
+}
+
+/// The same bounds and conditions, without the question's rules and mutant.
+pub(crate) fn in_fixed_variant(question: &Question) -> Question {
+    let base = Name { variant: "fixed", mutant: None, ..question.parts() }.to_string();
+    Question { base, rules: Vec::new(), ..question.clone() }
 }
 
 /// A counterexample beside the same choices under its fix.

@@ -36,7 +36,7 @@ pub(crate) use case::{Case, Diagnoser, StorySearch};
 pub(crate) use diagnosis::Diagnosis;
 use limits::is_beyond_known_harm;
 pub(crate) use limits::{fitting_limits, stored_runs};
-pub(crate) use mistake::{Fix, Mistake, ViolatingPath};
+pub(crate) use mistake::{Fix, Mistake, ViolatingPath, in_fixed_variant};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use clap::Args;
 use fencepost_engine::limits::StopReason;
 use fencepost_engine::path::Indices;
-use fencepost_fixtures::program::printable;
+use fencepost_fixtures::program::{printable, read_text};
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 
 use super::questions::{Questions, options};
@@ -26,7 +26,7 @@ use crate::request::deadline::read_in_time;
 use crate::request::limits::LimitArgs;
 use crate::request::overrides::Overrides;
 use crate::request::own_steps::OwnSteps;
-use crate::request::question_files::files_of;
+use crate::request::question_files::{self, files_of};
 use crate::request::scenario::{Request, Scenario};
 use crate::request::selection::{self, Search, Selection};
 use crate::request::watchdog::{self, Stage};
@@ -195,9 +195,19 @@ impl Arguments {
     ) -> Result<OwnPages, CliError> {
         let mut own = OwnPages::default();
         // A file that no flag continues has a result. A pipe cannot be read a second time.
-        let has_file = files_of(&self.overrides.files)?.iter().any(|file| file.is_file());
-        if has_file && self.steps.is_empty() && self.trace.is_none() {
-            return self.results(true, None, registry);
+        let file = files_of(&self.overrides.files)?.into_iter().find(|file| file.is_file());
+        if let Some(file) = file.filter(|_| self.steps.is_empty() && self.trace.is_none()) {
+            own = self.results(true, None, registry)?;
+            view.name_file(
+                &read_text(&file, question_files::MAX_MIB).map_err(|source| CliError::File { path: file, source })?,
+            );
+            if view.property.is_none()
+                && let Some((path, property)) = own.first_violation(view.instance.name())
+            {
+                view.path = path;
+                view.property = Some(property);
+            }
+            return Ok(own);
         }
         match scenario {
             Some(chosen) => match chosen.page(registry) {
@@ -316,8 +326,9 @@ fn print_violations(instance: &dyn ModelInstance, path: &Indices) -> Result<(), 
 /// Stateright's explorer, which scripts read.
 fn announce(address: SocketAddr, view: Option<&View>, page: Option<&str>, is_named: bool) -> Result<String, CliError> {
     let root = format!("http://{address}/");
-    let page = page.map(|slug| format!("{root}{slug}.html"));
-    let explorer = view.map_or(root, |view| address::page(address, view.instance.name(), &view.path));
+    let query = view.filter(|_| !is_named).map_or_default(|view| address::query_of_page(&view.name, &view.path));
+    let page = page.map(|slug| format!("{root}{slug}.html{query}"));
+    let explorer = view.map_or(root, |view| address::page(address, &view.name, &view.path));
     let links = match &page {
         Some(page) if is_named => page.clone(),
         Some(page) => format!("{explorer}\nStep by step, on one page: {page}"),

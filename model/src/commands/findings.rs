@@ -84,7 +84,8 @@ enum Format {
 struct Query {
     /// `None` stands for all bugs.
     text: Option<String>,
-    release: Option<KafkaRelease>,
+    /// The name of a release.
+    release: Option<String>,
 }
 
 impl Arguments {
@@ -104,7 +105,7 @@ impl Arguments {
         let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
         let read = || {
             let query = self.query()?;
-            let named = self.releases(query.release)?;
+            let named = self.releases(query.release.as_ref())?;
             let mut given = self.given(registry)?;
             let releases = given.choose_releases(named).map_err(CliError::Invalid)?;
             given.settings.warnings.extend(releases.iter().filter_map(|release| unseen_patch(*release)));
@@ -148,9 +149,10 @@ impl Arguments {
             text = input.map_err(|source| CliError::File { path: "-".into(), source })?;
         }
         if let Some(release) = KafkaRelease::named(&text) {
-            return Ok(Query { text: None, release: Some(release) });
+            return Ok(Query { text: None, release: Some(release.to_string()) });
         }
-        let release = text_search::release_in(&text);
+        let release = text_search::release_in(&text).map(|release| release.to_string());
+        let release = release.or_else(|| text_search::version_after_kafka(&text));
         let is_only_a_release = release.is_some() && text_search::BUGS.is_blank(&text);
         if self.words.is_empty() || is_only_a_release {
             return Ok(Query { text: None, release });
@@ -186,7 +188,7 @@ impl Arguments {
     }
 
     /// `in_words` is a release that the words name. It counts unless the flag names one.
-    fn releases(&self, in_words: Option<KafkaRelease>) -> Result<Vec<Version>, CliError> {
+    fn releases(&self, in_words: Option<&String>) -> Result<Vec<Version>, CliError> {
         let latest = KafkaRelease::latest();
         let named = |name: &String| {
             if let Some(release) = KafkaRelease::of_vendor(name) {
@@ -207,7 +209,7 @@ impl Arguments {
             Version::named(name).ok_or(CliError::Invalid(unknown))
         };
         match self.release.len() {
-            0 => in_words.iter().map(|release| named(&release.to_string())).collect(),
+            0 => in_words.into_iter().map(named).collect(),
             1 | 2 => self.release.iter().map(named).collect(),
             _ => Err(CliError::Usage("--release takes one release, or two to compare")),
         }

@@ -53,6 +53,17 @@ pub fn page(address: SocketAddr, configuration: &str, path: &Indices) -> String 
     format!("http://{address}/{}#/steps/{path}", of_configuration(configuration))
 }
 
+/// What follows the address of a page in a printed link. A server that no longer has the page can still show its steps.
+pub(crate) fn query_of_page(configuration: &str, path: &Indices) -> String {
+    format!("?path={path}&of={}", of_configuration(configuration))
+}
+
+/// The explorer's address for the steps in such a link.
+pub(super) fn steps_of_page(url: &str) -> Option<String> {
+    let (path, route) = url.split_once("?path=")?.1.split_once("&of=explore/")?;
+    Some(format!("/explore/{route}#/steps/{path}"))
+}
+
 /// The route of a configuration's explorer, relative to the server's root.
 pub(super) fn of_configuration(name: &str) -> String {
     const RESERVED: &AsciiSet = &CONTROLS.add(b' ').add(b'#').add(b'%').add(b'?');

@@ -103,14 +103,17 @@ impl OwnPages {
         counterexamples.chain(plain).chain(self.reviews.iter().map(|page| page.slug.as_str()))
     }
 
-    /// The result of the question that has this page. Without a page, that of the only question with this configuration.
-    pub(super) fn result_of(&self, configuration: &str, page: Option<&String>) -> Option<Search> {
-        let mut fitting = self.checked.iter().filter(|one| one.configuration == configuration);
-        let checked = match page {
-            Some(page) => fitting.find(|one| one.pages.contains(page))?,
-            None => fitting.next().filter(|_| fitting.next().is_none())?,
-        };
-        Some(checked.search.clone())
+    /// The result of the question that has this page.
+    pub(super) fn result_of(&self, page: &String) -> Option<Search> {
+        Some(self.checked.iter().find(|one| one.pages.contains(page))?.search.clone())
+    }
+
+    /// The path and the property of the first violation that the results have in this configuration.
+    pub(crate) fn first_violation(&self, configuration: &str) -> Option<(Indices, String)> {
+        self.subjects.iter().flat_map(|subject| &subject.entries).find_map(|entry| {
+            let steps = entry.steps.as_ref().filter(|steps| steps.configuration == configuration)?;
+            Some((steps.path.parse().ok()?, entry.harm.property()?.to_owned()))
+        })
     }
 
     /// True if one of the user's questions or pages has this configuration.

@@ -6,7 +6,6 @@ use fencepost_engine::program;
 use fencepost_engine::timeline;
 use fencepost_registry::OWN_MODEL;
 use fencepost_registry::config::Question;
-use fencepost_registry::names::Name;
 use fencepost_registry::{Registry, RenderError};
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
@@ -17,7 +16,7 @@ use super::own::{OwnPages, PlainRun};
 use super::review::ReviewPage;
 use super::{address, index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Diagnoser, Diagnosis, Fix, Length, ViolatingPath};
+use crate::cause::{Diagnoser, Diagnosis, Fix, Length, ViolatingPath, in_fixed_variant};
 use crate::check::path::{Blame, Focus, first_violations, judge, judge_repeated};
 use crate::render::bug::{fix_warning, run_or_read};
 use crate::render::scenario;
@@ -281,12 +280,7 @@ fn question_of(violating: ViolatingPath<'_>, fix: &Fix) -> Question {
     if let Some((instance, _)) = &fix.outcome {
         return instance.question().clone();
     }
-    let own = violating.instance.question();
-    Question {
-        base: Name { variant: "fixed", mutant: None, ..own.parts() }.to_string(),
-        rules: Vec::new(),
-        ..own.clone()
-    }
+    in_fixed_variant(violating.instance.question())
 }
 
 /// Why the second run of a page has this violation. `violating` is the first run.

@@ -15,6 +15,7 @@ use fencepost_registry::{ModelInstance, Property};
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
 
+use super::own::slug_stem;
 use super::pages::with_code;
 use super::search::{Found, doubt};
 use crate::cause::harm_rank;
@@ -32,6 +33,8 @@ pub(crate) struct View {
     pub(crate) title: Option<String>,
     /// The slug of the page with the same steps.
     pub(crate) page: Option<String>,
+    /// Its name in an address: the configuration's, and for a question file also `@` and a hash of that file.
+    pub(crate) name: String,
     /// The arguments of the process that "Run to completion" starts.
     pub(crate) search: Vec<String>,
 }
@@ -73,7 +76,12 @@ const EDITS: [(&str, &str, &str); 19] = [
 impl View {
     pub(crate) fn new(instance: Arc<dyn ModelInstance>, path: Indices) -> Self {
         let search = vec![format!("--search={}", instance.name())];
-        Self { instance, path, property: None, title: None, page: None, search }
+        Self { name: instance.name().to_owned(), instance, path, property: None, title: None, page: None, search }
+    }
+
+    /// Two stories can have one configuration, so the address of a file's question also names that file's contents.
+    pub(crate) fn name_file(&mut self, text: &str) {
+        self.name = format!("{}@{}", self.instance.name(), slug_stem("file", text));
     }
 
     pub(super) fn heading(&self) -> String {

@@ -269,6 +269,7 @@ impl Subject {
             word: question.result.clone(),
             title: titles.into_iter().flatten().next().unwrap_or(&question.design).clone(),
             change: question.change.clone(),
+            table: question.table.clone(),
             identity: question.file.as_deref().map_or(question.design.clone(), file_name),
             caveats: question.caveats.clone(),
             file: question.file.clone(),

@@ -101,7 +101,10 @@ impl ReviewPage {
     /// The faulty step of a known bug, or else the step from which the two runs differ, with its heading and its explanation.
     fn faulty_step(&self) -> Option<(usize, String, String)> {
         if let Some(mistake) = &self.own.mistake {
-            let why = format!("{} {}", mistake.why, mistake.instead.as_deref().unwrap_or_default());
+            let mut why = format!("{} {}", mistake.why, mistake.instead.as_deref().unwrap_or_default());
+            if let Some(fix) = &mistake.fix {
+                why = format!("{why} \"The fix\" is not the change: it means the design {}.", fix.design);
+            }
             return Some((mistake.step, mistake.heading(), why));
         }
         let own = &self.own.timeline;

@@ -19,6 +19,7 @@ use super::backend::{exit_with_input, spawn};
 use super::results::sentence;
 use crate::cause::Length;
 use crate::check::outcome::Run;
+use crate::check::path::first_violations;
 use crate::check::plan::Plan;
 use crate::check::progress::Watcher;
 use crate::check::schedule::Item;
@@ -117,6 +118,9 @@ fn results(run: &Run, question: &QuestionResult) -> Vec<Event> {
             None if run.is_sampled(id) || run.instance.walks().is_some() => SAMPLED,
             None => SHORTEST,
         };
+        // A story's run goes on after the violation.
+        let step = run.instance.timeline(path).and_then(|timeline| first_violations(&timeline).get(id).copied());
+        let path = &Indices(path.0[..=step.unwrap_or(path.steps())].to_vec());
         let cause = run.causes.get(id).and_then(|cause| cause.words(Length::Short));
         events.push(violation(
             property,

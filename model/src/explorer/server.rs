@@ -25,10 +25,12 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::io;
 use std::net::TcpListener;
 use std::rc::Rc;
+use std::sync::Arc;
 use std::time::SystemTime;
 
+use fencepost_bugs::names::is_id;
 use fencepost_engine::path::{Indices, PathError};
-use fencepost_registry::{Registry, RenderError, UnknownName};
+use fencepost_registry::{ModelInstance, Registry, RenderError, UnknownName};
 use minijinja::HtmlEscape;
 use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use tiny_http::{Method, Request};
@@ -156,6 +158,13 @@ impl Site<'_> {
             Resource::Page(text) => Ok(watched(&text, &tag, &Indices::default(), "")),
             Resource::Explorer(view, route) => self.explore(&view, request.method(), route, &tag),
             Resource::Moved(location) => Ok(moved(&location)),
+            // The page is that of an earlier question, whose steps the printed link has too.
+            Resource::Name(name, None)
+                if name.ends_with(".html")
+                    && let Some(steps) = address::steps_of_page(request.url()) =>
+            {
+                Ok(moved(&steps))
+            }
             Resource::Name(name, route) => Ok(self.redirect(name, route)),
         }
     }
@@ -163,7 +172,7 @@ impl Site<'_> {
     fn find<'r>(&mut self, route: &'r str) -> Result<Resource<'r>, RenderError> {
         if let Some(root) = self.root.clone().filter(|_| is_explorers(route)) {
             return Ok(match route {
-                "" => Resource::Moved(format!("/{}", address::of_configuration(root.instance.name()))),
+                "" => Resource::Moved(format!("/{}", address::of_configuration(&root.name))),
                 _ => Resource::Explorer(root, route),
             });
         }
@@ -223,8 +232,13 @@ impl Site<'_> {
         Ok(finding.map(|finding| self.pages.finding(finding, &findings, entries)))
     }
 
+    fn configuration_in(&self, slug: &str) -> Option<Arc<dyn ModelInstance>> {
+        let name = slug.rsplit_once("@file-").map_or(slug, |(name, _)| name);
+        name.contains('/').then(|| self.registry.resolve(name).ok())?
+    }
+
     fn view(&mut self, slug: &str) -> Result<Option<Rc<View>>, RenderError> {
-        if let Some(view) = self.root.as_ref().filter(|root| root.instance.name() == slug).or(self.views.get(slug)) {
+        if let Some(view) = self.root.as_ref().filter(|root| root.name == slug).or(self.views.get(slug)) {
             return Ok(Some(Rc::clone(view)));
         }
         let view =
@@ -234,8 +248,8 @@ impl Site<'_> {
                     page: Some(slug.to_owned()),
                     ..View::new(instance.clone(), path.clone())
                 }
-            } else if let Some(instance) = slug.contains('/').then(|| self.registry.resolve(slug).ok()).flatten() {
-                View::new(instance, Indices(vec![0]))
+            } else if let Some(instance) = self.configuration_in(slug) {
+                View { name: slug.to_owned(), ..View::new(instance, Indices(vec![0])) }
             } else {
                 let Some(at) = self.entry(slug).or_else(|| self.entry(slug.strip_suffix("--story")?)) else {
                     return Ok(None);
@@ -259,7 +273,9 @@ impl Site<'_> {
         let Some(link) = self.link_named(name) else {
             let why = bugs_named(name, self.registry).first().map(|bug| without_steps(bug));
             let mut why = why.or_else(|| mentions(name, self.registry));
-            if why.is_none() && name.contains('/') {
+            if why.is_none() && is_id(name) {
+                why = Some(format!("No known bug is {name}."));
+            } else if why.is_none() && name.contains('/') {
                 why = self.registry.resolve(name).err().map(|error| error.to_string());
             }
             let nearest = UnknownName::new("page", name, self.entries.iter().map(|entry| entry.slug.clone())).nearest;
@@ -303,7 +319,9 @@ impl Site<'_> {
         let mut configurations =
             own_pages.map(|entry| &entry.instance).chain(self.root.iter().map(|root| &root.instance));
         // The address of a page's explorer has that page's slug, which no edit can give to other steps.
-        if view.page.is_some() || self.own.has_configuration(name) || configurations.any(|own| own.name() == name) {
+        let is_root = self.root.as_ref().is_some_and(|root| root.name == view.name);
+        let is_current = self.own.has_configuration(name) || configurations.any(|own| own.name() == name);
+        if view.page.is_some() || is_root || is_current && view.name == name {
             return None;
         }
         let current = match &self.root {
@@ -350,7 +368,7 @@ impl Site<'_> {
             });
         }
         let superseded = self.superseded(view).unwrap_or_default();
-        let checked = self.own.result_of(configuration, view.page.as_ref());
+        let checked = view.page.as_ref().and_then(|page| self.own.result_of(page));
         let search = self.searches.entry(view.search.clone()).or_default();
         if let Some(parent) = route.strip_prefix(".states") {
             let parent = match path_in(view, parent.trim_matches('/')) {

@@ -51,7 +51,7 @@ pub(super) fn panel(
         "verdict": verdict,
         "caveats": judgement.caveats_at(path.steps()).join(" "),
         "faulty_step": blame.map(|blame| blame.mistake.heading()),
-        "cause": cause.map(|cause| format!("Cause: {cause}.")),
+        "cause": cause.map(|cause| format!("Cause: {}.", cause.trim_end_matches('.'))),
         "why": blame.map(|blame| &blame.mistake.why),
         "harm": blame.map(|blame| &blame.harm),
     })

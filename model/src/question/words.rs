@@ -39,7 +39,7 @@ pub(crate) fn change_in_words(given: &Question, design: &ResolvedConfig, baselin
         let before = baseline.rules.iter().chain(&baseline.bounds).find(|other| other.name == key.name);
         if let Some(before) = before.filter(|before| before.value != key.value) {
             sentences.push(format!(
-                "`{}` is {} instead of {}: {}",
+                "`{}` is {} instead of {}: {}.",
                 key.name,
                 text(&key.value),
                 text(&before.value),

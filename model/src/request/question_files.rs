@@ -16,6 +16,8 @@ use crate::question_file::ConfigFile;
 use crate::route::kafka_bugs_named;
 use crate::story::shipped;
 
+pub(crate) const MAX_MIB: u64 = 1;
+
 /// True for an existing file or folder, a name that only a file could have, and a built-in story.
 ///
 /// A path wins over the configuration or the bug of the same name.
@@ -52,7 +54,8 @@ pub(crate) fn contents(path: &Path) -> Result<String, CliError> {
     if let Some(text) = path.to_str().and_then(shipped).filter(|_| !path.exists()) {
         return Ok(text.to_owned());
     }
-    read_in_time(path, |path| read_text(path, 1))?.map_err(|source| CliError::File { path: path.to_owned(), source })
+    read_in_time(path, |path| read_text(path, MAX_MIB))?
+        .map_err(|source| CliError::File { path: path.to_owned(), source })
 }
 
 /// True for a built-in story, and for a file that has a question's keys and not a trace's.

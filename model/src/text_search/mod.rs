@@ -111,3 +111,13 @@ pub(crate) fn release_in(text: &str) -> Option<KafkaRelease> {
         all_releases().into_iter().find(|release| format!("{release}.").starts_with(&format!("{version}.")))
     })
 }
+
+/// A version that the text calls Kafka's, whether or not fencepost knows it.
+pub(crate) fn version_after_kafka(text: &str) -> Option<String> {
+    let tokens: Vec<_> = terms::tokens(text).collect();
+    let is_version =
+        |token: &str| token.contains('.') && token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    let [_, version] =
+        tokens.array_windows().find(|[name, version]| name.eq_ignore_ascii_case("kafka") && is_version(version))?;
+    Some((*version).to_owned())
+}

@@ -127,7 +127,7 @@ test("replication: a story opens at its violation, and its page has the fix", as
 test("a configuration is served at the root, and a complete search decides the other properties", async (t) => {
   const { url, nextUrl } = await explore(t, "consumer/kip-320/lost-suffix", "--violates", "P5-told", "--open");
   assert.match(url, /:\d+\/explore\/consumer\/kip-320\/lost-suffix\/#\/steps\/0\//);
-  assert.match(await nextUrl(), /:\d+\/consumer-.*\.html$/, "--open passes the page's URL to $BROWSER");
+  assert.match(await nextUrl(), /:\d+\/consumer-.*\.html\?path=0/, "--open passes the page's URL to $BROWSER");
   assert.equal((await fetch(new URL("/.states/0/999", url))).status, 404);
   await withPage(url, async (page) => {
     await page.locator("svg .offending").first().waitFor();

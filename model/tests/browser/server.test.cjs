@@ -101,9 +101,10 @@ test("the address: an open tab notices a stopped server and an edited question",
     await screenshot(page, "explorer-changed");
     await screenshot(steps, "page-changed");
     await page.getByRole("link", { name: "Open the current question" }).click();
-    await page.locator("#command", { hasText: /show replication.* --path 0$/ }).waitFor();
+    await page.locator("#command", { hasText: /show replication.* --path 0/ }).waitFor();
     await steps.getByRole("link", { name: "Load this address again" }).click();
-    await steps.locator("li", { hasText: /The current question: .*q\.yaml: replication/ }).waitFor();
+    await steps.locator("#superseded", { hasText: /current question: .*q\.yaml: replication/ }).waitFor();
+    await steps.locator("#verdict", { hasText: "violates no-zombie-commit" }).waitFor();
   }, FAILED_REQUESTS), FAILED_REQUESTS);
 });
 

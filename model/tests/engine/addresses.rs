@@ -114,6 +114,18 @@ fn the_explorer_of_a_story_has_the_result_of_its_check() {
     let conclusion = folder.report()["questions"][0]["conclusion"][0].as_str().expect("a sentence").to_owned();
     let server = Server::start(&folder, "a.yaml");
     assert!(server.send("POST", ".runtocompletion", "").contains(&format!("PASS  {conclusion}")), "{conclusion}");
+
+    // The same steps in another order have the same configuration.
+    let old = server.target("");
+    assert!(!server.get(&old).contains("superseded\">"));
+    std::fs::write(
+        folder.0.path().join("a.yaml"),
+        story.replace("{produce: A}, {fence: B}", "{fence: B}, {produce: A}"),
+    )
+    .expect("written");
+    let server = Server::start(&folder, "a.yaml");
+    assert!(server.get(&old).contains("superseded\">"));
+    assert!(server.get(&format!("{old}.status")).contains("no search is running"));
 }
 
 #[test]

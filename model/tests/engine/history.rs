@@ -189,6 +189,7 @@ fn findings_knows_the_ids_that_show_knows() {
         assert!(expect(&folder, &format!("findings '{id}'"), 0, &[]).contains(&shown), "{id}");
     }
     let unknown = expect(&folder, "findings https://issues.apache.org/jira/browse/KAFKA-21893", 2, &["stories.md"]);
+    expect(&folder, "findings tombstone Kafka 9.9.9", 2, &["not a Kafka release"]);
     assert!(!unknown.contains("did you mean"), "{unknown}");
     assert_eq!(
         expect(&folder, "findings Apache Kafka 4.3.1", 0, &[]),

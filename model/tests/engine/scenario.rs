@@ -45,6 +45,7 @@ fn a_path_names_the_properties_that_it_violates_or_switches_off() {
     let violations =
         ["Step 3 violates isr-has-committed", "Step 4 violates leader-has-committed (P1b), no-acked-record-lost"];
     expect(&folder, &format!("{UNCLEAN} --unconditional --format html"), 0, &violations);
+    expect(&folder, &format!("{UNCLEAN} --unconditional --format html"), 0, &["</b> also violates the property"]);
     expect(&folder, &format!("{UNCLEAN} --unconditional --violates P1d --format yaml"), 0, &["property: P1d"]);
 }
 

@@ -106,9 +106,12 @@ pub(super) fn table(runs: &[&Run]) -> String {
 /// A question with a rule, beside its baseline.
 pub(super) fn against(baseline: &Run, run: &Run) -> String {
     let name = design_in_words(baseline.job.config.as_ref().expect("it has keys"));
-    let rows =
-        [vec![vec![String::new(), name.clone(), "with the change".to_owned()]], results(&[baseline, run])].concat();
-    format!("  {}\n{}", totals_against(baseline, run, &name), grid::table(&rows))
+    format!("  {}\n{}", totals_against(baseline, run, &name), grid::table(&rows_against(baseline, run, &name)))
+}
+
+/// The cells of that table. `name` is the baseline's.
+pub(super) fn rows_against(baseline: &Run, run: &Run, name: &str) -> Vec<Vec<String>> {
+    [vec![["", name, "with the change"].map(str::to_owned).to_vec()], results(&[baseline, run])].concat()
 }
 
 /// The sentence above that table. `name` is the baseline's.

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::answer::Answer;
-use super::comparison::totals_against;
+use super::comparison::{rows_against, totals_against};
 use super::details;
 use super::grid::holds;
 use super::summary::Summary;
@@ -36,6 +36,8 @@ pub(crate) struct QuestionResult {
     pub(crate) baseline_configuration: Option<String>,
     /// What the change does, in sentences.
     pub(crate) change: Vec<String>,
+    /// The cells of its table beside the baseline, below a row of headings.
+    pub(crate) table: Vec<Vec<String>>,
     /// Its column in the table of a KIP or a bug.
     pub(crate) column: Option<String>,
     /// In the column with that KIP or fix, the violations of the baseline that it fixes.
@@ -135,6 +137,8 @@ impl QuestionResult {
             let violations = baseline.judged.verdicts.iter().filter(|one| one.path.is_some());
             fixed_by_column.extend(violations.filter(|one| holds(run, &one.property)).map(of_baseline));
         }
+        let compared = baseline.zip(baseline_name.as_ref()).filter(|_| column.is_none());
+        let table = compared.map_or_default(|(baseline, name)| rows_against(baseline, run, name));
         let mut change = Vec::new();
         if let (Some(design), Some(baseline)) = (&run.job.config, &run.job.baseline) {
             change = change_in_words(run.own().map_or(design.question(), |own| &own.given), design, baseline);
@@ -149,6 +153,7 @@ impl QuestionResult {
             baseline: baseline_name,
             baseline_configuration: baseline.map(|baseline| baseline.instance.name().to_owned()),
             change,
+            table,
             column,
             fixed_by_column,
             result: answer.word().to_owned(),
