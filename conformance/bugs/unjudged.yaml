@@ -16,7 +16,6 @@ KAFKA-7128: The leader decides when a follower joins the ISR, and a driver's rep
 KAFKA-7152: The leader decides when a follower leaves the ISR, and a driver's replicas only learn of that.
 KAFKA-13916: The controller decides whether a follower may join the ISR.
 KIP-903: The controller decides whether a follower may join the ISR.
-KIP-966: The controller decides which replica is elected.
 KAFKA-15583: It needs min.insync.replicas above 1, which a design without an ISR lacks.
 KAFKA-15608: It needs a move between log directories.
 stale-future-replica: It needs a move between log directories.
