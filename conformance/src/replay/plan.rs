@@ -379,7 +379,11 @@ impl Planner<'_> {
         }
         if header.role == Role::Sequence && !self.request.is_as_written && self.abilities.is_driven && choice.is_empty()
         {
-            let release = self.request.release.unwrap_or_else(Release::baseline).0.to_string();
+            let release = match self.request.release {
+                // No bug of Kafka's is part of a log's contract.
+                None if is_judged_by_contract(trace, hello) => "fixed".to_owned(),
+                release => release.unwrap_or_else(Release::baseline).0.to_string(),
+            };
             let design = Choice::new(Some(&release), &[]).design(header.protocol)?;
             if *is_edited {
                 return Ok(vec![Check::Responses { designs: Vec::new(), release: None, runs: Some(design) }]);

@@ -147,7 +147,7 @@ fn the_guide_names_every_refusal_that_a_log_must_give() {
 }
 
 fn reasons() -> BTreeMap<String, String> {
-    yaml::from_str(include_str!("../../bugs/unjudged.yaml")).unwrap()
+    yaml::from_str(&std::fs::read_to_string("bugs/unjudged.yaml").unwrap()).unwrap()
 }
 
 fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
