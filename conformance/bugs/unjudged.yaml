@@ -16,6 +16,9 @@ KAFKA-7128: The leader decides when a follower joins the ISR, and a driver's rep
 KAFKA-7152: The leader decides when a follower leaves the ISR, and a driver's replicas only learn of that.
 KAFKA-13916: The controller decides whether a follower may join the ISR.
 KIP-903: The controller decides whether a follower may join the ISR.
+proposal-dropped: It needs a leader's own proposal of an ISR.
+proposal-taken-back: It needs a leader's own proposal of an ISR.
+resent-proposal: It needs a leader's own proposal of an ISR.
 KAFKA-15583: It needs min.insync.replicas above 1, which a design without an ISR lacks.
 KAFKA-15608: It needs a move between log directories.
 stale-future-replica: It needs a move between log directories.
@@ -26,3 +29,15 @@ KIP-890: It needs the transaction coordinator's verification.
 KIP-1228: It needs a marker with an outdated epoch, which only Kafka's exact responses test.
 KAFKA-20090: It needs a marker with the highest epoch, which only Kafka's exact responses test.
 follower-hides-abort: It needs a follower that copies a cleaned log.
+length-of-the-round: It needs time to pass during a cleaning round, and a history's round is one step.
+truncated-marker: It needs a truncation during a cleaning round, and a history's round is one step.
+KAFKA-8335: It only wastes disk space, which no client sees.
+KAFKA-8764: It only keeps the cleaner busy, which no client sees.
+KAFKA-9826: It only keeps the cleaner busy, which no client sees.
+
+# A driver might show these, so they are gaps in the histories.
+KAFKA-7786: The histories of 40 seeds break no promise with it.
+KAFKA-14704: The histories of 40 seeds break no promise with it.
+KAFKA-15510: The histories of 40 seeds break no promise with it.
+KAFKA-5490: The histories of 40 seeds break no promise with it.
+epoch-of-an-emptied-marker: The histories of 40 seeds break no promise with it.
