@@ -3,7 +3,7 @@
 use super::history::{Replica, Step};
 use super::play::Play;
 use crate::judges::Obstacle;
-use crate::targets::CommitRule;
+use crate::targets::{CommitRule, Feature};
 
 impl Play<'_> {
     /// `None` if the step can run now.
@@ -32,6 +32,9 @@ impl Play<'_> {
             Step::DeliverAll {} => return self.network.lacks_message_to(&Replica::ALL),
             Step::Shrink(_) | Step::Expand(_) | Step::PowerLoss { loses: 1.., .. } if controller.is_by_majority() => {
                 "the target's commit rule is `majority`, so it has no ISR".to_owned()
+            }
+            Step::PowerLoss { .. } if !self.features.contains(&Feature::PowerLoss) => {
+                "it needs the feature `power_loss`".to_owned()
             }
             Step::Shrink(follower) if !controller.is_in_isr(follower) => format!("{follower} is not in the ISR"),
             Step::Expand(follower) => return self.expansion_obstacle(follower, leader),

@@ -49,7 +49,7 @@ pub(super) struct Play<'a> {
     id: TraceId,
     configure: Configure,
     /// The features of the history.
-    features: BTreeSet<Feature>,
+    pub(super) features: BTreeSet<Feature>,
     /// The promise for which the history is shrunk, or was saved.
     pub(super) focus: Option<&'static str>,
     pub(super) controller: Controller,
