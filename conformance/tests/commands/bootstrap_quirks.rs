@@ -218,7 +218,7 @@ fn a_command_can_start_the_cleaner_and_a_missing_cleaner_is_awaited_once() {
     test.replay(&format!("{COMPACTION} --compact 'touch compact-$TOPIC'"), 0);
     let report = test.replay(&format!("{COMPACTION} --compact 'echo no such tool >&2; exit 7'"), 2);
     assert_contains(&report, "the --compact command failed (exit status: 7)");
-    assert_contains(&report, "The standard error of --compact ends with:\nno such tool");
+    assert_contains(&report, "--compact has failed.\nThe target's standard error ends with:\n  no such tool");
 
     // The first poll outlasts this timeout, so each trace that waits runs the command once.
     let flags = "--jobs 1 --clean-timeout 0.1 --compact 'echo >> calls'";

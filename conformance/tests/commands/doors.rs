@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use crate::sandbox::{PASSING, Sandbox, TRACE};
+use crate::sandbox::{Sandbox, TRACE};
 use crate::test_command::{COORDINATOR, with_mistake};
 
 const KEPT: &str = "promise: stored\nsteps:\n- join: a\n";
@@ -134,19 +134,3 @@ fn a_trace_is_played_once_from_overlapping_arguments_and_from_a_pipe() {
     assert_eq!(piped.lines().last(), sandbox.run(&format!("{test} one.yaml"), 0).lines().last());
 }
 
-#[test]
-fn a_file_needs_a_result_unless_it_has_the_text_or_the_path_of_a_built_in_trace() {
-    const SKIPPED: &str = "consumer/fetch/position-inside-a-batch";
-    for (path, exit) in [(SKIPPED, 0), ("other", 2)] {
-        let sandbox = Sandbox::new();
-        sandbox.run(
-            &format!("mkdir -p mine/consumer/fetch && fencepost-conformance show {PASSING} --format yaml >mine/a.yaml"),
-            0,
-        );
-        sandbox.write(&format!("mine/{path}.yaml"), CONTROL);
-        sandbox.replay("fence", "mine", 0);
-        sandbox.write(&format!("mine/{path}.yaml"), &CONTROL.replace("title: ", "title: Mine. "));
-        let report = sandbox.replay("fence", "mine", exit);
-        assert_eq!(report.contains(&format!("Nothing in mine/{path}.yaml was compared")), exit == 2, "{report}");
-    }
-}

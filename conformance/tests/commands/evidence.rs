@@ -50,8 +50,8 @@ fn each_file_of_the_users_needs_a_compared_trace() {
         assert_untested(&sandbox, &format!("{PARTIAL} {files}"), "Nothing in mine/behaviour.yaml was compared");
     }
     assert_untested(&sandbox, &format!("{PARTIAL} {PASSING} - < my-trace.yaml"), "Nothing in standard input");
-    sandbox
-        .run(&format!("(cat mine/function.yaml; echo ---; cat my-trace.yaml) > both.yaml && {PARTIAL} both.yaml"), 0);
+    sandbox.run(&format!("(cat mine/function.yaml; echo ---; cat my-trace.yaml) | tee both.yaml | {PARTIAL} -"), 0);
+    assert_contains(&sandbox.run(&format!("{PARTIAL} both.yaml"), 2), "both.yaml was not played whole");
 }
 
 #[test]

@@ -99,7 +99,7 @@ fn an_empty_group_must_survive_a_fail_over() {
     let declares = ("\"fetch\")", "\"fetch\", \"fail_over\")");
     let forgets = "    def fail_over(self, _):\n        self.epoch *= bool(self.members)\n\n    def leave(";
     let report = changed(COORDINATOR, &[declares, ("    def leave(", forgets)]).run(&format!("{TEST} {DRIVER}"), 1);
-    assert_contains(&report, "former-owner-refused-empty-group.yaml");
+    assert_contains(&report, "former-owner-refused-empty-group-");
 }
 
 #[test]

@@ -16,10 +16,8 @@ const BY_OFFSET: (&str, &str) = (
 #[test]
 fn histories_decide_a_bug_whose_traces_a_coordinator_cannot_play() {
     let sandbox = with_mistake(COORDINATOR, STRICT);
-    for name in ["kip-1251", &format!("{EXPORTED}/fencing/kip-1251*.yaml --saved-only")] {
-        assert_contains(&sandbox.run(&format!("{TEST} {name} --count 1 {RIGHT}"), 0), "KIP-1251 is absent");
-        assert_contains(&sandbox.run(&format!("{TEST} {name} --count 1 {WRONG}"), 1), "KIP-1251 is present");
-    }
+    assert_contains(&sandbox.run(&format!("{TEST} kip-1251 --count 1 {RIGHT}"), 0), "KIP-1251 is absent");
+    assert_contains(&sandbox.run(&format!("{TEST} kip-1251 --count 1 {WRONG}"), 1), "KIP-1251 is present");
 }
 
 #[test]

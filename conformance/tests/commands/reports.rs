@@ -187,7 +187,7 @@ fn text_from_a_driver_stays_text() {
         assert!(!report.contains(['\x1b', '\0', '\u{ffff}']) && !report.contains("\nexit 0"), "{report:?}");
     }
     assert_contains(&sandbox.read("r.md"), r"\_\_init\_\_ !\[image\](x.png) &lt;b\> a&#92;\|b");
-    assert_contains(&sandbox.read("r.json"), r"got error \u001b[2J");
+    assert_contains(&sandbox.read("r.json"), r#""name": "\u001b[2J"#);
 }
 
 #[test]

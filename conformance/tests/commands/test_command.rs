@@ -122,7 +122,7 @@ fn a_saved_history_passes_only_if_its_own_promise_was_tested_and_kept() {
         sandbox.write("h.yaml", &format!("promise: {promise}\nsteps: {steps}\n"));
         assert_contains(&sandbox.run(&format!("{TEST} --saved-only h.yaml {WRONG} {flags}"), exit), message);
     }
-    assert_contains(&sandbox.run(&format!("mkdir empty; {TEST} empty {RIGHT}"), 2), "has no YAML file");
+    assert_contains(&sandbox.run(&format!("mkdir empty; {TEST} empty {RIGHT}"), 2), "empty: no trace files");
 }
 
 #[test]
