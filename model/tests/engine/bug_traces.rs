@@ -66,7 +66,7 @@ fn a_check_fails_for_a_twin_that_was_cut_or_names_another_design() {
     expect(&folder, "export KAFKA-7747 --directory t", 0, &[]);
     let twin = read(&folder, file);
     let shorter = &twin[..twin.find("# 7.").expect("the twin runs on")];
-    for text in [shorter, &twin.replace("rule.detection=validation", "rule.detection=leader")] {
+    for text in [shorter, &twin.replace("detection: validation", "detection: leader")] {
         fs::write(folder.0.path().join(file), text).expect("written");
         expect(&folder, "export KAFKA-7747 --directory t --check", 1, &["differs"]);
     }
