@@ -31,6 +31,8 @@ pub(super) enum Author {
     #[serde(skip)]
     User,
     Test,
+    /// It is the history of an exported twin, and has the fault that its KIP is about.
+    Export,
     /// It has kept steps that could not run.
     #[serde(skip)]
     EarlierRelease,

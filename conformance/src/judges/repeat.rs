@@ -47,7 +47,7 @@ pub(super) fn repeat<J: Judge>(mut venue: Venue<'_>, instances: &Instances<'_>, 
         }
     }
     let mut judged = tally.finish(is_whole, &venue);
-    if saved.promise.is_some() {
+    if saved.promise.is_some() && !matches!(saved.author, Author::Export) {
         // One history is about one promise, and says too little about a KIP.
         judged.situations.clear();
     }
@@ -75,7 +75,7 @@ fn first_idle_step(steps: &[impl serde::Serialize], idle: &BTreeMap<usize, Obsta
     let had_to_run = |obstacle: &Obstacle| match saved.author {
         Author::User => true,
         // The step ran when the history failed, and a repair can remove the situation that it needs.
-        Author::Test => !obstacle.depends_on_target,
+        Author::Test | Author::Export => !obstacle.depends_on_target,
         Author::EarlierRelease => false,
     };
     let (&index, obstacle) = idle.iter().find(|(_, obstacle)| had_to_run(obstacle))?;

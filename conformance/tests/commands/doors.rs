@@ -133,4 +133,3 @@ fn a_trace_is_played_once_from_overlapping_arguments_and_from_a_pipe() {
     let piped = sandbox.run(&format!("cat one.yaml | {test} /dev/stdin"), 0);
     assert_eq!(piped.lines().last(), sandbox.run(&format!("{test} one.yaml"), 0).lines().last());
 }
-

@@ -11,7 +11,8 @@ fn new_failures_come_before_a_stale_list() {
         "{first}"
     );
     assert!(sandbox.replay("accept", arguments, 3).ends_with("; the expectation list is stale)\n"));
-    let report = sandbox.replay("text epoch-check/newer-epoch", &format!("{arguments} {BUG} --markdown r.md 2>/dev/null"), 3);
+    let report =
+        sandbox.replay("text epoch-check/newer-epoch", &format!("{arguments} {BUG} --markdown r.md 2>/dev/null"), 3);
     assert_contains(report.lines().next().expect("a line"), " fails 3 tests: ");
     assert_contains(&report, "\nFAIL fencing/epoch-check/newer-epoch");
     assert!(report.ends_with("(exit code 3: 3 new failures; the expectation list needs reasons)\n"), "{report}");

@@ -6,6 +6,8 @@
 use std::path::Path;
 
 use fencepost_fixtures::TraceId;
+use fencepost_fixtures::trace::History;
+use serde_json::json;
 
 use super::plan::{Plan, history_test};
 use crate::assessment::Requirements;
@@ -30,7 +32,8 @@ fn needed_history(result: &TraceResult, view: View<'_>) -> Option<String> {
     if proof.presence != Presence::Undecided || !(differs || is_declined) {
         return None;
     }
-    Some(serde_json::to_string(proof.history.as_ref()?).expect("all keys are strings"))
+    let History { promise, steps } = proof.history.as_ref()?;
+    Some(json!({ "promise": promise, "saved_by": "export", "steps": steps }).to_string())
 }
 
 pub(in crate::runs) fn needs_histories(run: &Run, view: View<'_>) -> bool {
