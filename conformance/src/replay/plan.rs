@@ -93,7 +93,7 @@ pub(crate) struct Plan {
 
 pub(crate) struct Planned {
     pub(crate) trace: Document,
-    /// The file that has the trace, unless that is a copy of a built-in one. It must give a result.
+    /// The file that has the trace, unless that is a copy of a built-in one, or else standard input. It must give a result.
     pub(crate) users_file: Option<String>,
     /// What the target counts as having in this trace.
     pub(crate) hello: Arc<Hello>,
@@ -310,7 +310,8 @@ impl Planner<'_> {
 
     fn decide(&self, Selected { trace, by }: &Selected) -> Decided {
         let file = by.iter().find_map(Selector::file);
-        let users_file = file.filter(|_| !is_built_in(trace)).map(str::to_owned);
+        let is_users = file.is_some() && !is_built_in(trace);
+        let users_file = file.filter(|file| is_users || *file == STANDARD_INPUT_NAME).map(str::to_owned);
         let is_tests_own = self.request.command == Command::Test && file.is_none();
         let is_sequence = trace.header().role == Role::Sequence && !self.request.is_as_written;
         let hello = if is_sequence {
@@ -329,7 +330,6 @@ impl Planner<'_> {
             demands.retain(|demand| !is_spared(demand));
         }
         let choice = if is_tests_own { &choice_of_test(&hello, self.request.release) } else { &self.request.choice };
-        let is_users = users_file.is_some();
         let is_in_folder = by.iter().all(|selector| matches!(selector, Selector::Folder(_)));
         let checks = if is_in_folder && self.belongs_to_other_protocol(trace.header()) {
             Err(Reason::OtherProtocol)

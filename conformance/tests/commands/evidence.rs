@@ -51,7 +51,8 @@ fn each_file_of_the_users_needs_a_compared_trace() {
     }
     assert_untested(&sandbox, &format!("{PARTIAL} {PASSING} - < my-trace.yaml"), "Nothing in standard input");
     sandbox.run(&format!("(cat mine/function.yaml; echo ---; cat my-trace.yaml) | tee both.yaml | {PARTIAL} -"), 0);
-    assert_contains(&sandbox.run(&format!("{PARTIAL} both.yaml"), 2), "both.yaml was not played whole");
+    let own = format!("sed 's/^id: .*/&-mine/' both.yaml > own.yaml && {PARTIAL} own.yaml");
+    assert_contains(&sandbox.run(&own, 2), "own.yaml was not played whole");
 }
 
 #[test]
