@@ -374,7 +374,7 @@ impl Planner<'_> {
             if let Some(fix) = fix_tested_in(header)
                 && !*is_edited
             {
-                return Ok(vec![self.twin(Regression { twin: trace, fix }, hello, chosen()?)]);
+                return Ok(vec![self.twin(&Regression { twin: trace, fix }, hello, chosen()?)]);
             }
         }
         if header.role == Role::Sequence && !self.request.is_as_written && self.abilities.is_driven && choice.is_empty()
@@ -414,7 +414,7 @@ impl Planner<'_> {
         Ok(checks)
     }
 
-    fn twin(&self, test: Regression<'_>, hello: &Hello, chosen: Option<TargetDesign>) -> Check {
+    fn twin(&self, test: &Regression<'_>, hello: &Hello, chosen: Option<TargetDesign>) -> Check {
         let runs = match &chosen {
             Some(chosen) => Some(chosen.clone()),
             None if self.runs_own_designs() => None,

@@ -232,7 +232,9 @@ impl Search {
     /// The result of a check that has already run.
     pub(super) fn finished(run: &Run, question: &QuestionResult) -> Self {
         let mut found = Found::default();
-        results(run, question).into_iter().for_each(|event| found.receive(event));
+        for event in results(run, question) {
+            found.receive(event);
+        }
         Self(Arc::new(Mutex::new(found)))
     }
 

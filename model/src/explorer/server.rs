@@ -159,12 +159,7 @@ impl Site<'_> {
             Resource::Explorer(view, route) => self.explore(&view, request.method(), route, &tag),
             Resource::Moved(location) => Ok(moved(&location)),
             // The page is that of an earlier question, whose steps the printed link has too.
-            Resource::Name(name, None)
-                if name.ends_with(".html")
-                    && let Some(steps) = address::steps_of_page(request.url()) =>
-            {
-                Ok(moved(&steps))
-            }
+            Resource::Name(_, None) if let Some(steps) = address::steps_of_page(request.url()) => Ok(moved(&steps)),
             Resource::Name(name, route) => Ok(self.redirect(name, route)),
         }
     }

@@ -96,8 +96,8 @@ pub(super) fn find<'h>(
         work: Mutex::new(Work { ladder, tally: Tally::new(&design.config), spent: Duration::ZERO }),
     };
     let status = || format!("{}{}", finder.work().tally, if is_users { "" } else { " in the baseline" });
-    let watched = Watched { halt: &finder.halt, found: is_users.then_some(&finder.found), status: &status };
-    watcher.watch(&watched, || finder.search());
+    let phase = Watched { halt: &finder.halt, found: is_users.then_some(&finder.found), status: &status };
+    watcher.watch(&phase, || finder.search());
 
     let has_found_wanted = finder.has_found_wanted();
     let ending = finder.halt.ending();

@@ -475,6 +475,7 @@ pub fn command(case: &Case) -> String {
     format!("{}{}{path}", show(&case.config), property.unwrap_or_default())
 }
 
+#[expect(clippy::similar_names, reason = "a case has a cause")]
 pub fn description(judged: &Judged) -> String {
     let Judged { entry, properties, counterexample, .. } = judged;
     let case = &entry.case;

@@ -183,7 +183,9 @@ impl HuntResult {
 
         let mut coverage = own.coverage.clone();
         coverage.warnings.splice(..0, hunt.warnings());
-        covered.into_iter().for_each(|covered| coverage.set_compared(covered));
+        if let Some(covered) = covered {
+            coverage.set_compared(covered);
+        }
         if own.has_found_wanted && hunt.wanted.is_any_new() && !entries.iter().any(Judged::is_new) {
             cut.get_or_insert("the violation that ended it has a known cause after all; leave out --until".to_owned());
         }

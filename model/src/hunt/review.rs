@@ -77,12 +77,12 @@ pub(super) fn compare<'r>(
         reviewer.note_sooner();
         (decided.fixed, equal_events)
     };
-    let watched = Watched { halt: &reviewer.halt, found: Some(&reviewer.found), status: &|| "comparing".to_owned() };
+    let phase = Watched { halt: &reviewer.halt, found: Some(&reviewer.found), status: &|| "comparing".to_owned() };
     // The experiments would meet a failed assertion again.
     let result = if searched.has_panicked {
         Ok(Default::default())
     } else {
-        watcher.watch(&watched, || catch_unwind(AssertUnwindSafe(experiments)))
+        watcher.watch(&phase, || catch_unwind(AssertUnwindSafe(experiments)))
     };
     let (fixed, equal_events) = result.unwrap_or_else(|panic| {
         reviewer.halt.panicked("the comparison with the baseline", Some(FailedAssertion::of(&*panic)));
@@ -120,10 +120,14 @@ impl Reviewer<'_> {
         let credit = |entry: &Entry| comparison.judge(Origin::Baseline, entry.cause(), &entry.case);
 
         let mut own = known.clone();
-        own.iter_mut().for_each(|entry| decide_briefly(entry, &blame));
+        for entry in &mut own {
+            decide_briefly(entry, &blame);
+        }
         let mut missing = self.of_baseline.to_vec();
         missing.retain(|entry| known.iter().all(|own| own.name() != entry.name()));
-        missing.iter_mut().for_each(|entry| decide_briefly(entry, &credit));
+        for entry in &mut missing {
+            decide_briefly(entry, &credit);
+        }
         // The fixes leave half of the time to a harm that may be added.
         let crediting = match (self.is_whole, own.iter().any(is_open)) {
             (false, _) => Duration::ZERO,

@@ -1,6 +1,7 @@
 //! Runs a phase on a thread of its own, reports its progress, and records why it has ended early.
 
 use std::collections::HashSet;
+use std::fmt::Write;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::Duration;
@@ -118,7 +119,7 @@ impl<'w, 'p> Watcher<'w, 'p> {
                 let mut news = self.new_causes(watched);
                 let mut line = format!("{} s: {}", self.hunt.start.elapsed().as_secs(), (watched.status)());
                 if let Some(found) = watched.found {
-                    line += &format!("; causes: {} ({} new)", locked(found).shown().count(), news.len());
+                    let _ = write!(line, "; causes: {} ({} new)", locked(found).shown().count(), news.len());
                 }
                 news.retain(|one| announced.insert(one.entry.name()));
                 (self.progress)(&line, &news);

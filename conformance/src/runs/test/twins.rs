@@ -82,13 +82,13 @@ pub(in crate::runs) fn results(run: &mut Run, judged: &[Judged], view: View<'_>)
             (None, reason) => reason.map_or_default(Reason::heading).trim_start_matches("skipped: ").to_owned(),
         };
         result.replay = std::mem::take(&mut result.replay).void(Reason::HasHistory(why));
-        all.push(of_history(twin, history, id));
+        all.push(of_history(&twin, history, id));
     }
     all.sort_by_key(|twin| twin.fix.name);
     all
 }
 
-fn of_history(twin: TwinResult, history: &Judged, id: TraceId) -> TwinResult {
+fn of_history(twin: &TwinResult, history: &Judged, id: TraceId) -> TwinResult {
     let (fix, result) = (twin.fix, &history.promises[0]);
     let promise = result.promise.name;
     // Some judges can tell the bug from another mistake that breaks the same promise.

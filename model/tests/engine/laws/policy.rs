@@ -110,7 +110,7 @@ fn harmful_changes(registry: &Registry) -> Vec<String> {
             all.insert(format!("{}/fixed --rule {}=undone", bug.protocol, bug.name));
         }
     }
-    for model in MODELS.iter() {
+    for model in MODELS {
         for stored in Stored::all(registry, model.name()).iter().filter(|stored| !stored.is_boundary) {
             let parts = stored.origin.parts();
             if stored.about.contains('=') {

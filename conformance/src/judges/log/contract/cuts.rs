@@ -33,7 +33,7 @@ impl Contract {
         let kept = self.entries.iter().filter(|entry| !entry.may_be_gone || entry.offset() >= self.cleaned_below);
         let markers = self.markers.iter().map(|marker| marker.offset).filter(|offset| *offset >= self.cleaned_below);
         self.stored_end =
-            kept.map(|entry| entry.offset()).chain(markers).max().map_or(0, |last| last + 1).max(self.start);
+            kept.map(super::Entry::offset).chain(markers).max().map_or(0, |last| last + 1).max(self.start);
         for bound in [&mut self.end, &mut self.lowest_end, &mut self.high_watermark] {
             *bound = offset.min(*bound);
         }

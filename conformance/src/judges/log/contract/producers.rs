@@ -191,10 +191,10 @@ impl Producers {
         for expected in producer.expectations() {
             match expected {
                 Some(known) if header.epoch < known.epoch => {
-                    all.push(Admission::Refused(KafkaError::InvalidProducerEpoch))
+                    all.push(Admission::Refused(KafkaError::InvalidProducerEpoch));
                 }
                 Some(known) if header == known || (header.epoch > known.epoch && header.sequence == 0) => {
-                    all.push(in_order)
+                    all.push(in_order);
                 }
                 Some(_) => all.push(out_of_order),
                 None if header.sequence == 0 => all.push(in_order),
