@@ -76,6 +76,13 @@ fn repeated_records() -> Vec<Step> {
     ]
 }
 
+/// A has told B to remove its record. That response arrives when A leads again, after B has led and committed the record.
+fn late_divergence() -> Vec<Step> {
+    let diverged = [Step::elect(B), WRITE, Step::elect(A), Step::Learn(B), delayed(B, B)];
+    let committed = [Step::elect(B), Step::CatchUp(A), Step::CatchUp(C)];
+    [&diverged[..], &committed, &[Step::elect(A), Step::Learn(B), Step::DeliverAll {}]].concat()
+}
+
 /// B joins the ISR at the high watermark, and lacks the newest record. C then gets that record.
 fn joins_at_high_watermark() -> Vec<Step> {
     start([Step::Shrink(B), Step::Learn(A), exchange(B), WRITE, Step::Expand(B), Step::CatchUp(C)])
@@ -113,6 +120,7 @@ pub(super) fn of_kips() -> Vec<(&'static str, Vec<Step>)> {
         ("kip-320-late-records", [half_copied(), vec![elect(C), WRITE, CatchUp(B), deliver_all(), WRITE]].concat()),
         ("kip-279-interrupted-truncation", interrupted_truncation()),
         ("kip-320-early-records", early_records()),
+        ("kip-320-late-divergence", late_divergence()),
         ("kip-320-old-position", old_position()),
         ("kip-320-repeated-records", repeated_records()),
         ("kip-320-late-high-watermark", [acknowledged(), vec![elect(B), Learn(C), deliver_all()]].concat()),
