@@ -22,7 +22,7 @@ fn an_unplayable_scenario_is_rejected_with_its_cause() {
         ("{settle: }", "has no value"),
         ("settle", "needs a value"),
         ("{asign: [0]}", "unknown variant `asign`"),
-        ("remove, resume", "step 2: `resume` and `close` need an earlier `busy`"),
+        ("remove, resume", "step 2: `resume` needs an earlier `busy`"),
         ("{produce: {partition: 1, records: 1}}, {pause: 1}, {busy: 1}", "must follow a `produce`"),
         ("{produce: {partition: 1, records: 2, compacted: [2]}}", "records from 0 to 1"),
         ("compact, restart", "`compact` needs an earlier `busy`"),
