@@ -19,7 +19,7 @@ use super::registration::Registration;
 use super::release::{self, Returned};
 use super::rule_set::Naming;
 use super::tables::Tables;
-use super::{Entry, GENERAL, ModelInstance, Registry, STARTERS, UnknownName};
+use super::{ComparedInstance, Entry, GENERAL, ModelInstance, Registry, STARTERS, UnknownName};
 use fencepost_engine::harness::tunable::Tunable;
 use fencepost_engine::keys::About;
 use fencepost_engine::protocol::{Configuration, Tier, Walks};
@@ -27,7 +27,7 @@ use fencepost_engine::protocol::{Configuration, Tier, Walks};
 /// A configuration's name with changes, as a user or an experiment asks for it.
 ///
 /// Its keys and values are text that nothing has checked yet, and a later value replaces an earlier one. Several
-/// questions can mean the same configuration, so compare those of their instances: [`ModelInstance::question`] has one
+/// questions can mean the same configuration, so compare those of their instances: [`ComparedInstance::question`] has one
 /// spelling per configuration. Only [`Self::parse`] reads a name, and only `Display` prints one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Question {
@@ -84,7 +84,7 @@ impl<S> ResolvedConfig<S> {
         }
     }
 
-    fn map<T>(self, convert: impl FnOnce(S) -> T) -> ResolvedConfig<T> {
+    pub(crate) fn map<T>(self, convert: impl FnOnce(S) -> T) -> ResolvedConfig<T> {
         let Self {
             instance,
             protocol,
@@ -113,14 +113,31 @@ impl<S> ResolvedConfig<S> {
     }
 }
 
+/// A configuration of this program or of a patch's baseline.
+pub type ComparedConfig = ResolvedConfig<Arc<dyn ComparedInstance>>;
+
+impl From<ResolvedConfig> for ComparedConfig {
+    fn from(config: ResolvedConfig) -> Self {
+        config.map(|instance| instance as Arc<dyn ComparedInstance>)
+    }
+}
+
 impl ResolvedConfig {
-    /// See [`ModelInstance::model`].
+    /// A copy for the code that also takes a baseline's configurations.
+    #[must_use]
+    pub fn compared(&self) -> ComparedConfig {
+        self.clone().into()
+    }
+}
+
+impl<I: ComparedInstance + ?Sized> ResolvedConfig<Arc<I>> {
+    /// See [`ComparedInstance::model`].
     #[must_use]
     pub fn model(&self) -> &'static str {
         self.instance.model()
     }
 
-    /// See [`ModelInstance::question`].
+    /// See [`ComparedInstance::question`].
     #[must_use]
     pub fn question(&self) -> &Question {
         self.instance.question()
@@ -223,7 +240,19 @@ impl Registry {
         }
     }
 
+    /// Like [`Self::configure`], but an [unpatched](Question::is_unpatched) question goes to the baseline's program.
+    pub fn compared(&self, question: &Question) -> Result<ComparedConfig, QuestionError> {
+        if !question.is_unpatched {
+            return Ok(self.configure(question)?.into());
+        }
+        let twin = self.configure(&Question { is_unpatched: false, ..question.clone() })?;
+        self.baseline.as_ref().expect("only a review of a patch asks for its baseline").configure(twin)
+    }
+
     pub fn configure(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {
+        if question.is_unpatched {
+            return Err(QuestionError::Invalid(format!("only the baseline's program can run {question}")));
+        }
         if question.walks.is_some_and(|walks| walks.number > 0 && walks.steps == 0) {
             return Err(QuestionError::Invalid("a walk needs at least 1 step".to_owned()));
         }
@@ -242,9 +271,6 @@ impl Registry {
         {
             config.instance = config.instance.with_walks(walks);
             config.equivalent = None;
-        }
-        if question.is_unpatched {
-            return self.baseline.as_ref().expect("only a review of a patch asks for its baseline").configure(config);
         }
         Ok(ResolvedConfig { is_patched: self.baseline.is_some(), ..config })
     }

@@ -23,7 +23,8 @@ use std::sync::Arc;
 
 use self::instance::Typed;
 pub use self::instance::{
-    Claims, Describe, Found, Lean, ModelInstance, Paths, Property, Query, Sampling, Search, Stories, Until,
+    Claims, ComparedInstance, Describe, Found, Lean, ModelInstance, Paths, Property, Query, Sampling, Search, Stories,
+    Until,
 };
 pub use self::names::{UnknownName, matches};
 use self::registration::Registration;

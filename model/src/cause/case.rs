@@ -11,10 +11,10 @@ use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
 use fencepost_engine::script::Script;
 use fencepost_engine::survey::Strategy;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 use fencepost_registry::names::Name;
 use fencepost_registry::terms;
-use fencepost_registry::{GENERAL, Lean, ModelInstance, Query, Registry, Until};
+use fencepost_registry::{ComparedInstance, GENERAL, Lean, Query, Registry, Until};
 use serde_json::Value;
 
 use super::trigger::Steps;
@@ -47,7 +47,7 @@ thread_local! {
 #[derive(Clone)]
 pub struct Case {
     pub question: Question,
-    pub config: ResolvedConfig,
+    pub config: ComparedConfig,
     /// The index of the violated property, or [`fair::PROPERTY`].
     pub(crate) property: usize,
     pub path: Indices,
@@ -128,14 +128,14 @@ impl<'a> Diagnoser<'a> {
     /// Returns `None` if the question is invalid, or the script does not violate the property in it.
     pub fn case(&self, question: Question, property: usize, script: &Script) -> Option<Case> {
         let config =
-            self.registry.configure(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
+            self.registry.compared(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
         let path = config.instance.follow(script, property)?;
         let script = config.instance.script(&path);
         Some(Case { question, config, property, path, shortest: false, script })
     }
 
     /// The violation of the property with this id at which the path arrives.
-    pub fn case_at(&self, instance: &dyn ModelInstance, path: &Indices, property: &str) -> Option<Case> {
+    pub fn case_at(&self, instance: &dyn ComparedInstance, path: &Indices, property: &str) -> Option<Case> {
         let (question, script) = (instance.question().clone(), instance.script(path));
         self.case(question, instance.find_property(property).ok()?, &script)
     }
@@ -177,7 +177,7 @@ impl<'a> Diagnoser<'a> {
     pub(crate) fn permitted(&self, case: &Case) -> Option<&'static str> {
         let question =
             case.question.unconditional.then(|| Question { unconditional: false, ..case.question.clone() })?;
-        let instance = self.registry.configure(&question).ok()?.instance;
+        let instance = self.registry.compared(&question).ok()?.instance;
         let flags = instance.flags_after(&case.script);
         let mut left = (instance.properties().len()..).zip(instance.conditions());
         let (_, condition) =
@@ -234,9 +234,10 @@ impl<'a> Diagnoser<'a> {
         query: Query,
         limits: &Limits,
     ) -> Result<Option<Case>, StopReason> {
-        let Ok(config) = self.registry.configure(question) else { return Ok(None) };
+        let Ok(config) = self.registry.compared(question) else { return Ok(None) };
         let Some(found) = config.instance.find(query, limits) else {
-            let Shortest { path, cut, .. } = config.instance.shortest(property, limits, &Silent);
+            let walked = config.instance.local().expect("a review asks its baseline only for searches");
+            let Shortest { path, cut, .. } = walked.shortest(property, limits, &Silent);
             let Some(path) = path else { return cut.map_or(Ok(None), Err) };
             return Ok(self.case(question.clone(), property, &config.instance.script(&path)));
         };
@@ -250,7 +251,7 @@ impl<'a> Diagnoser<'a> {
     /// The shortest violation of each property that one search finds within `limits`.
     pub(super) fn violations(&self, question: &Question, limits: &Limits) -> Vec<Case> {
         let search = || {
-            let instance = self.registry.configure(question).ok()?.instance;
+            let instance = self.registry.compared(question).ok()?.instance;
             let strategy = Strategy::Beyond(EXPERIMENT_STATES);
             let query = Query { properties: u64::MAX, until: Until::AnyFails(0), strategy, lean: Lean::Never };
             let paths = instance.find(query, limits)?.paths.into_iter();
@@ -271,7 +272,7 @@ impl<'a> Diagnoser<'a> {
         limits: &Limits,
         search: &dyn Fn() -> Vec<Case>,
     ) -> Vec<Case> {
-        let Ok(config) = self.registry.configure(question) else { return Vec::new() };
+        let Ok(config) = self.registry.compared(question) else { return Vec::new() };
         let key = (config.instance.name().to_owned(), property, limits.states);
         if let Some(known) = SEARCHED.with_borrow(|searched| searched.get(&key).cloned()) {
             // Another question can have led to this configuration.
@@ -329,7 +330,7 @@ impl<'a> Diagnoser<'a> {
         let base = case.question.parts();
         let least = [Name { bounds: GENERAL, ..base }, base]
             .into_iter()
-            .find_map(|name| self.registry.configure(&Question { base: name.to_string(), ..Question::default() }).ok());
+            .find_map(|name| self.registry.compared(&Question { base: name.to_string(), ..Question::default() }).ok());
         let (least, mut improved) = (least.expect("the case has these bounds").bounds, true);
         while std::mem::take(&mut improved) {
             for (index, key) in least.iter().enumerate().filter(|(_, key)| !self.pinned.contains(&key.name)) {

@@ -2,7 +2,7 @@
 
 use fencepost_bugs::Bug;
 use fencepost_engine::path::Indices;
-use fencepost_registry::ModelInstance;
+use fencepost_registry::ComparedInstance;
 use fencepost_registry::config::Question;
 
 use super::fitting_limits;
@@ -63,7 +63,7 @@ impl Diagnoser<'_> {
     /// [`Self::diagnose`] for a path. Returns `None` if its model cannot repeat steps, as that of another crate cannot.
     pub(crate) fn diagnose_path(
         &self,
-        instance: &dyn ModelInstance,
+        instance: &dyn ComparedInstance,
         path: &Indices,
         property: &str,
     ) -> Option<Diagnosis> {

@@ -3,7 +3,7 @@
 use fencepost_bugs::Bug;
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::keys::text;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 
 use super::trigger::{Steps, Trigger};
 use super::{Case, trigger_of};
@@ -15,13 +15,13 @@ pub(super) fn is_excepted(model: &str, events: &Steps) -> bool {
 }
 
 /// True if the property's kind of harm is worse than that of every limit. Such properties judge a single handler.
-pub(super) fn judges_a_handler(config: &ResolvedConfig, id: &'static str) -> bool {
+pub(super) fn judges_a_handler(config: &ComparedConfig, id: &'static str) -> bool {
     let name = config.instance.property_name(id);
     KnownLimits::of(config.model()).is_some_and(|file| !file.limits.is_empty() && file.violating(name).next().is_none())
 }
 
 /// True if the property judges a handler, and no finding lists a property of its kind.
-pub(super) fn is_beyond_known_harm(config: &ResolvedConfig, id: &'static str) -> bool {
+pub(super) fn is_beyond_known_harm(config: &ComparedConfig, id: &'static str) -> bool {
     let Some(file) = KnownLimits::of(config.model()) else { return false };
     let kind = |id: &'static str| file.harm_of(config.instance.property_name(id));
     let findings = Bug::modelled_findings().filter(|finding| finding.protocol == config.model());

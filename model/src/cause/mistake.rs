@@ -22,7 +22,7 @@ use fencepost_engine::timeline::Timeline;
 use fencepost_registry::config::Question;
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
-use fencepost_registry::{ModelInstance, Registry};
+use fencepost_registry::{ComparedInstance, Registry};
 
 use super::trigger_of;
 use super::{Case, Cause, Diagnoser, Diagnosis, Length, Repair, rejected_in, repaired};
@@ -59,13 +59,13 @@ pub(crate) struct Fix {
     pub(crate) design: String,
     pub(crate) timeline: Timeline,
     /// If the design differs by one change: its configuration, and what its last state shows.
-    pub(crate) outcome: Option<(Arc<dyn ModelInstance>, PropertyFlags)>,
+    pub(crate) outcome: Option<(Arc<dyn ComparedInstance>, PropertyFlags)>,
 }
 
 /// A violation whose story is being told.
 #[derive(Clone, Copy)]
 pub(crate) struct ViolatingPath<'a> {
-    pub(crate) instance: &'a dyn ModelInstance,
+    pub(crate) instance: &'a dyn ComparedInstance,
     pub(crate) path: &'a Indices,
     /// The id of the violated property.
     pub(crate) property: &'a str,
@@ -127,7 +127,7 @@ impl Fix {
     /// The same choices after the one change that removes the cause.
     fn by_repair(registry: &Registry, violating: ViolatingPath<'_>, case: &Case, cause: &Cause) -> Option<Self> {
         let (repair, script) = (cause.repair()?, violating.instance.script(violating.path));
-        let instance = registry.configure(&repaired(&case.question, [&repair])).ok()?.instance;
+        let instance = registry.compared(&repaired(&case.question, [&repair])).ok()?.instance;
         let (timeline, flags) = (instance.repeated(&script), instance.flags_after(&script));
         let design = match (cause.kafka_bug(), &repair) {
             (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.name),
@@ -140,7 +140,7 @@ impl Fix {
         let ViolatingPath { instance, path, .. } = violating;
         // A model's own fixed variant has its conditions, which would hide a violation that the question asks for.
         let timeline = if instance.question().unconditional {
-            registry.configure(&in_fixed_variant(instance.question())).ok()?.instance.repeated(&instance.script(path))
+            registry.compared(&in_fixed_variant(instance.question())).ok()?.instance.repeated(&instance.script(path))
         } else {
             instance.fixed_timeline(path)?
         };
@@ -291,7 +291,7 @@ fn rejection(case: &Case, cause: &Cause) -> Option<Rejection> {
 
 /// The first step after which the property is not claimed.
 fn condition_left(registry: &Registry, case: &Case, when: &str) -> Option<usize> {
-    let claimed = registry.configure(&Question { unconditional: false, ..case.question.clone() }).ok()?.instance;
+    let claimed = registry.compared(&Question { unconditional: false, ..case.question.clone() }).ok()?.instance;
     let bit = claimed.properties().len() + claimed.conditions().iter().position(|one| one.outside == when)?;
     let prefix = |step: usize| case.config.instance.script(&Indices(case.path.0[..=step].to_vec()));
     (0..=case.path.steps()).find(|step| claimed.flags_after(&prefix(*step)).applied >> bit & 1 == 1)

@@ -210,7 +210,7 @@ impl Diagnoser<'_> {
     /// belongs to the most harmful bug whose fix is needed.
     fn overlapping_bugs(&self, case: &Case) -> Option<Cause> {
         let unchanged = Question { rules: Vec::new(), ..case.question.clone() };
-        let mut needed = Repair::of_kafka(&case.config, &self.registry.configure(&unchanged).ok()?);
+        let mut needed = Repair::of_kafka(&case.config, &self.registry.compared(&unchanged).ok()?);
         needed.retain(|(bug, _)| bug_on_path([*bug], case).is_some());
         let mut needed: Vec<_> = needed.into_iter().map(|(bug, repair)| Cause::FixedInKafka(bug, repair)).collect();
         if needed.is_empty() {

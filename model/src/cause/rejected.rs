@@ -4,11 +4,11 @@ use std::sync::LazyLock;
 
 use fencepost_engine::keys::text;
 use fencepost_fixtures::yaml;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 use indexmap::IndexMap;
 
 /// The rejected designs in a configuration, each with its rules' keys or `+MUTANT`, and its explanation.
-pub(crate) fn rejected_in(config: &ResolvedConfig) -> Vec<(Vec<&'static str>, &'static str)> {
+pub(crate) fn rejected_in(config: &ComparedConfig) -> Vec<(Vec<&'static str>, &'static str)> {
     static REJECTED: LazyLock<IndexMap<String, String>> = LazyLock::new(|| {
         yaml::from_str(include_str!("rejected.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });

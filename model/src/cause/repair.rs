@@ -5,7 +5,7 @@ use std::fmt;
 use fencepost_bugs::design::is_part_of;
 use fencepost_bugs::{Bug, Cost};
 use fencepost_engine::keys::text;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::{FIXED, closest};
 use fencepost_registry::shipped::Shipped;
@@ -44,7 +44,7 @@ impl Repair {
     }
 
     /// The rules of Kafka's fix that the design lacks, if its rules have the bug.
-    pub(crate) fn within(bug: &'static Bug, config: &ResolvedConfig) -> Option<Self> {
+    pub(crate) fn within(bug: &'static Bug, config: &ComparedConfig) -> Option<Self> {
         let has =
             |key: &str, value: &str| config.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
         if has(&bug.key(), "present") {
@@ -62,7 +62,7 @@ impl Repair {
     }
 
     /// The fixes of Kafka that `config` lacks, if it has changed only rules of `release`, which lacks them too.
-    pub(super) fn of_kafka(config: &ResolvedConfig, release: &ResolvedConfig) -> Vec<(&'static Bug, Self)> {
+    pub(super) fn of_kafka(config: &ComparedConfig, release: &ComparedConfig) -> Vec<(&'static Bug, Self)> {
         let is_in_release =
             |bug: &&'static Bug| Self::within(bug, release).is_some_and(|fix| fix.kafka_bugs(release).contains(bug));
         fixed_bugs(config).filter(is_in_release).filter_map(|bug| Some((bug, Self::within(bug, config)?))).collect()
@@ -82,14 +82,14 @@ impl Repair {
     }
 
     /// The bugs of Kafka's history whose fix is exactly this change, even if a user has put them into the design.
-    pub(super) fn historic_bugs(&self, config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
+    pub(super) fn historic_bugs(&self, config: &ComparedConfig) -> impl Iterator<Item = &'static Bug> {
         fixed_bugs(config).filter(|bug| {
             Self::of(bug).as_ref() == Some(self) && (bug.mutant.is_some() || Self::within(bug, config).is_some())
         })
     }
 
     /// True if the design has the bug's mutant or one of its rules, and this change replaces that.
-    pub(super) fn removes(&self, bug: &'static Bug, config: &ResolvedConfig) -> bool {
+    pub(super) fn removes(&self, bug: &'static Bug, config: &ComparedConfig) -> bool {
         match self {
             Self::Mutant(mutant) => bug.mutant == Some(mutant.as_str()),
             Self::Patch => false,
@@ -104,7 +104,7 @@ impl Repair {
     }
 
     /// True if the repair removes a patch or a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
-    pub(super) fn undoes_a_change(&self, config: &ResolvedConfig) -> bool {
+    pub(super) fn undoes_a_change(&self, config: &ComparedConfig) -> bool {
         let Some(rule) = config.rules.iter().find(|rule| self.changes(&rule.name)) else { return true };
         let own = Self::rule(&rule.name, &text(&rule.value));
         let is_standard =
@@ -113,7 +113,7 @@ impl Repair {
     }
 
     /// The bugs that this change fixes, if the design is a Kafka release that has them.
-    pub(crate) fn kafka_bugs(&self, config: &ResolvedConfig) -> Vec<&'static Bug> {
+    pub(crate) fn kafka_bugs(&self, config: &ComparedConfig) -> Vec<&'static Bug> {
         let bugs: Vec<_> = fixed_bugs(config).filter(|bug| Self::within(bug, config).as_ref() == Some(self)).collect();
         if bugs.is_empty() {
             return bugs;
@@ -133,13 +133,13 @@ impl Repair {
     }
 
     /// True if the design has a bug in this rule, and the change goes beyond Kafka's fix for it.
-    pub(super) fn skips_a_fix(&self, config: &ResolvedConfig) -> bool {
+    pub(super) fn skips_a_fix(&self, config: &ComparedConfig) -> bool {
         let Self::Rule { key, .. } = self else { return false };
         Self::all(config).iter().any(|fix| fix != self && fix.changes(key) && !fix.kafka_bugs(config).is_empty())
     }
 
     /// False if it undoes a rule, the mutant or the patch of the user's design. It can name a cause, but no search applies it.
-    pub(crate) fn keeps_change(&self, design: &ResolvedConfig) -> bool {
+    pub(crate) fn keeps_change(&self, design: &ComparedConfig) -> bool {
         let mut rules = design.changed_rules.iter();
         matches!(self, Self::Rule { .. }) && rules.all(|(key, _)| !self.changes(key) && !self.implies(key))
     }
@@ -159,7 +159,7 @@ impl Repair {
     }
 }
 
-pub(super) fn fixed_bugs(config: &ResolvedConfig) -> impl Iterator<Item = &'static Bug> {
+pub(super) fn fixed_bugs(config: &ComparedConfig) -> impl Iterator<Item = &'static Bug> {
     Bug::past().filter(|bug| bug.protocol == config.model() && !bug.fixed_in.is_empty())
 }
 
@@ -201,7 +201,7 @@ pub fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item = &'a R
 }
 
 /// The rules of the latest Kafka release, and those of the fixed variant.
-fn kafka_and_fixed(config: &ResolvedConfig) -> Option<[&'static serde_json::Value; 2]> {
+fn kafka_and_fixed(config: &ComparedConfig) -> Option<[&'static serde_json::Value; 2]> {
     let shipped = Shipped::named(config.model())?;
     let variants = (shipped.variants)();
     let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
@@ -211,13 +211,13 @@ fn kafka_and_fixed(config: &ResolvedConfig) -> Option<[&'static serde_json::Valu
 
 impl Repair {
     /// The repairs that together give the design the rules of today's Kafka.
-    pub(super) fn towards_kafka(config: &ResolvedConfig) -> Vec<Self> {
+    pub(super) fn towards_kafka(config: &ComparedConfig) -> Vec<Self> {
         Self::all(config).into_iter().filter(|repair| repair.undoes_a_change(config)).collect()
     }
 
     /// The repairs of a design, in the order in which they are tried: its patch, its mutant, Kafka's later fixes, its other
     /// differences from Kafka, the findings' fixes, and the fixed variant's other rules.
-    pub(crate) fn all(config: &ResolvedConfig) -> Vec<Self> {
+    pub(crate) fn all(config: &ComparedConfig) -> Vec<Self> {
         let Some([kafka, fixed]) = kafka_and_fixed(config) else {
             return Vec::from_iter(config.is_patched.then_some(Repair::Patch));
         };

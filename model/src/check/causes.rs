@@ -3,13 +3,14 @@
 use fencepost_bugs::Bug;
 use fencepost_bugs::Status;
 use fencepost_bugs::limits::KnownLimits;
+use fencepost_registry::config::ComparedConfig;
 use fencepost_registry::config::ResolvedConfig;
 use fencepost_registry::{Registry, UnknownName};
 
 use crate::cause::{Cause, Repair};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
-pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String> {
+pub(crate) fn bugs_of_model(given: &str, config: &ComparedConfig) -> Vec<String> {
     if let Some(limit) = Bug::named(given)
         && limit.status == Status::Limit
         && limit.protocol == config.model()
@@ -26,13 +27,15 @@ pub(crate) fn bugs_of_model(given: &str, config: &ResolvedConfig) -> Vec<String>
 /// Checks a name that a user has written, and returns the causes that it selects. The design need not have them.
 pub(crate) fn resolve(given: &str, config: &ResolvedConfig, registry: &Registry) -> Result<Vec<String>, UnknownName> {
     let successors = KnownLimits::successors(given);
-    let own = if successors.is_empty() { bugs_of_model(given, config) } else { successors.to_vec() };
+    let own = if successors.is_empty() { bugs_of_model(given, &config.compared()) } else { successors.to_vec() };
     if !own.is_empty() {
         return Ok(own);
     }
     let mut names: Vec<_> = Bug::all().map(|bug| bug.cause_name().to_owned()).collect();
     names.extend(config.rules.iter().map(|rule| format!("rule-{}", rule.name)));
-    names.extend(Repair::all(config).into_iter().chain([Repair::Patch]).map(|repair| Cause::Design(repair).name("")));
+    names.extend(
+        Repair::all(&config.compared()).into_iter().chain([Repair::Patch]).map(|repair| Cause::Design(repair).name("")),
+    );
     for instance in registry.instances().filter(|instance| instance.question().parts().protocol == config.protocol) {
         names.extend(instance.question().parts().mutant.map(str::to_owned));
         names.extend(instance.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));

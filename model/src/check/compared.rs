@@ -6,6 +6,7 @@ use fencepost_engine::comparison::Timing;
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
+use fencepost_registry::config::ComparedConfig;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
 use super::outcome::{Run, run_of};
@@ -57,7 +58,7 @@ impl Effects {
         let mut effects = Self::default();
         let is_users = run.job.expects == Expects::Policy;
         if is_users && let Some(config) = &run.job.config {
-            effects.unsafe_rules = UnsafeRule::all(config, baseline, &run.job.policy);
+            effects.unsafe_rules = UnsafeRule::all(&config.compared(), &baseline.compared(), &run.job.policy);
         }
         let Some(design) = RunSide::new(run, registry) else { return effects };
         let Some(baseline) = run_of(runs, baseline).and_then(|other| RunSide::new(other, registry)) else {
@@ -73,8 +74,10 @@ impl Effects {
         effects.of_design = judged(run, Origin::Design);
         effects.of_baseline = judged(baseline.run, Origin::Baseline);
         // The user's own rules have their own test, which decides the exit code.
-        if run.job.own.is_none() && !rejected_in(design.config).is_empty() {
-            effects.is_idle = takes_effect(design.config, baseline.config, Reach::Bounds, &limits) != Ok(true);
+        if run.job.own.is_none() && !rejected_in(&design.config.compared()).is_empty() {
+            effects.is_idle =
+                takes_effect(&design.config.compared(), &baseline.config.compared(), Reach::Bounds, &limits)
+                    != Ok(true);
         }
         let mut passing: Vec<_> = run.cases.keys().copied().collect();
         passing.retain(|id| is_users && !run.ruling(id, &effects).fails);
@@ -176,12 +179,12 @@ impl Side for RunSide<'_> {
         own
     }
 
-    fn counterparts(&self, _: &Self, _: &Case) -> Vec<(Question, ResolvedConfig)> {
-        vec![(self.config.question().clone(), self.config.clone())]
+    fn counterparts(&self, _: &Self, _: &Case) -> Vec<(Question, ComparedConfig)> {
+        vec![(self.config.question().clone(), self.config.compared())]
     }
 
     fn keeps_change(&self, repair: &Repair) -> bool {
-        repair.keeps_change(self.config)
+        repair.keeps_change(&self.config.compared())
     }
 
     fn violation(&self, question: &Question, property: usize, limits: &Limits) -> Result<Option<Case>, StopReason> {
@@ -205,7 +208,7 @@ impl Side for RunSide<'_> {
         None
     }
 
-    fn raised_budgets(&self, _: &ResolvedConfig) -> Vec<(String, String)> {
+    fn raised_budgets(&self, _: &ComparedConfig) -> Vec<(String, String)> {
         Vec::new()
     }
 }

@@ -2,7 +2,7 @@
 
 use fencepost_engine::path::Indices;
 use fencepost_engine::timeline::Frame;
-use fencepost_registry::{ModelInstance, Registry};
+use fencepost_registry::{ComparedInstance, Registry};
 
 use crate::cause::{Diagnosis, ViolatingPath};
 use crate::route::mistake_in;
@@ -21,7 +21,7 @@ pub(crate) struct Counterexample {
 }
 
 impl Counterexample {
-    pub(crate) fn of(instance: &dyn ModelInstance, path: &Indices, id: &str) -> Self {
+    pub(crate) fn of(instance: &dyn ComparedInstance, path: &Indices, id: &str) -> Self {
         let property = instance.properties()[instance.find_property(id).expect("the path violates a property")];
         let timeline = instance.timeline(path).expect("the search found this path");
         let step = |frame: &Frame| {
@@ -40,7 +40,7 @@ impl Counterexample {
     }
 
     /// Repeats the steps with the cause's fix, to find the step at which the design errs.
-    pub(crate) fn explain(&mut self, registry: &Registry, instance: &dyn ModelInstance, cause: Option<&Diagnosis>) {
+    pub(crate) fn explain(&mut self, registry: &Registry, instance: &dyn ComparedInstance, cause: Option<&Diagnosis>) {
         let Self { path, property, harm, .. } = &*self;
         let timeline =
             instance.timeline(path).filter(|timeline| timeline.has_pictures() && timeline.verdict(property).is_some());

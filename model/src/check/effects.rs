@@ -45,7 +45,12 @@ impl Request {
     }
 
     fn own_changes(&self, registry: &Registry) -> Vec<OwnChange> {
-        own_changes(&self.given, &self.config, &|question| self.built(question, registry), registry)
+        own_changes(
+            &self.given,
+            &self.config.compared(),
+            &|question| self.built(question, registry).map(Into::into),
+            registry,
+        )
     }
 
     fn built(&self, design: &Question, registry: &Registry) -> Option<ResolvedConfig> {
@@ -78,7 +83,7 @@ pub(super) fn remark_unless_effective(
 ) -> Option<Remark> {
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
     let words = &change.words;
-    match takes_effect(with, without, reach, &limits) {
+    match takes_effect(&with.compared(), &without.compared(), reach, &limits) {
         Ok(true) => None,
         Ok(false) => {
             let sentence = format!("{} took no effect in any state of the run.", words.replacen('t', "T", 1));

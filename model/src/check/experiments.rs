@@ -30,7 +30,11 @@ impl Experiments {
             remarks.push(Remark::Untested(None, advice));
         }
         // Only a pass needs to know that each change took effect.
-        let harms = run.job.baseline.as_ref().map_or_default(|other| UnsafeRule::all(&own.config, other, &own.policy));
+        let harms = run
+            .job
+            .baseline
+            .as_ref()
+            .map_or_default(|other| UnsafeRule::all(&own.config.compared(), &other.compared(), &own.policy));
         let is_unsafe = harms.iter().any(|harm| harm.ruling.fails);
         if remarks.is_empty() && !is_unsafe && !judge.has_objection(run) {
             remarks = own.missing_effects(run, registry, limits);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use fencepost_engine::flags::PropertyFlags;
 use fencepost_engine::path::Indices;
 use fencepost_engine::timeline::Timeline;
-use fencepost_registry::{ModelInstance, Registry};
+use fencepost_registry::{ComparedInstance, Registry};
 use indexmap::IndexMap;
 
 use super::scope::{Standing, Unviolated};
@@ -46,7 +46,7 @@ pub(crate) struct Focus<'a> {
 }
 
 /// Returns `None` if the path does not fit the configuration.
-pub(crate) fn judge(instance: &dyn ModelInstance, path: &Indices, focus: Option<Focus<'_>>) -> Option<Judgement> {
+pub(crate) fn judge(instance: &dyn ComparedInstance, path: &Indices, focus: Option<Focus<'_>>) -> Option<Judgement> {
     let mut judgement = Judgement::new(instance, instance.timeline(path)?, instance, path);
     let timeline = &judgement.timeline;
     if let Some(Focus { property, cause, registry }) = focus
@@ -62,7 +62,11 @@ pub(crate) fn judge(instance: &dyn ModelInstance, path: &Indices, focus: Option<
 }
 
 /// Judges the steps of a path of `source` in another design. The steps keep their numbers, even if one cannot happen.
-pub(crate) fn judge_repeated(design: &dyn ModelInstance, source: &dyn ModelInstance, path: &Indices) -> Judgement {
+pub(crate) fn judge_repeated(
+    design: &dyn ComparedInstance,
+    source: &dyn ComparedInstance,
+    path: &Indices,
+) -> Judgement {
     Judgement::new(design, design.repeated(&source.script(path)), source, path)
 }
 
@@ -76,7 +80,7 @@ pub(crate) fn first_violations(timeline: &Timeline) -> IndexMap<&'static str, us
 }
 
 impl Judgement {
-    fn new(design: &dyn ModelInstance, timeline: Timeline, source: &dyn ModelInstance, path: &Indices) -> Self {
+    fn new(design: &dyn ComparedInstance, timeline: Timeline, source: &dyn ComparedInstance, path: &Indices) -> Self {
         let first = first_violations(&timeline);
         let switched_off_at = |step: usize| {
             let mut by_event = BTreeMap::<_, Vec<_>>::new();

@@ -8,6 +8,7 @@ use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::runs::Counted;
 use fencepost_engine::survey::Request;
+use fencepost_registry::ComparedInstance;
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::terms;
@@ -22,7 +23,7 @@ const MEMBERSHIP: [(&str, &str); 2] = [
 ];
 
 /// Says what is missing if a search did not have its model's work. Without a violation, it then tested little.
-pub(crate) fn idleness(instance: &dyn ModelInstance, counted: &Counted) -> Option<&'static str> {
+pub(crate) fn idleness(instance: &dyn ComparedInstance, counted: &Counted) -> Option<&'static str> {
     // A model that records no events must at least take a step.
     let Some(seen) = instance.observed() else {
         return (counted.progress.unique <= 1).then_some("No step was possible");
@@ -117,14 +118,14 @@ impl Unchecked {
 
 impl Unviolated {
     /// For a run of `instance` that has just ended. Returns `None` if it was cut short.
-    pub(crate) fn of(instance: &dyn ModelInstance, counted: &Counted) -> Option<Self> {
+    pub(crate) fn of(instance: &dyn ComparedInstance, counted: &Counted) -> Option<Self> {
         let flags = PropertyFlags { failed: counted.failed, applied: counted.applied };
         let observed = || instance.observed();
         counted.cut.is_none().then(|| Self::new(instance, flags, instance.walks().is_some()).with(instance, observed()))
     }
 
     /// For the states of which `flags` are known, without the faults.
-    pub(crate) fn new(instance: &dyn ModelInstance, flags: PropertyFlags, sampled: bool) -> Self {
+    pub(crate) fn new(instance: &dyn ComparedInstance, flags: PropertyFlags, sampled: bool) -> Self {
         let properties = instance.properties();
         let ids = |bits: u64| -> Vec<_> {
             let chosen = properties.iter().enumerate().filter(|(index, _)| bits & !flags.failed & (1 << index) != 0);
@@ -146,24 +147,24 @@ impl Unviolated {
     }
 
     /// Adds the faults. Without a record of them, only the bounds of `instance` are known.
-    pub(crate) fn with(self, instance: &dyn ModelInstance, observed: Option<Observed>) -> Self {
+    pub(crate) fn with(self, instance: &dyn ComparedInstance, observed: Option<Observed>) -> Self {
         let ruled_out = |seen: &Observed| seen.words(&|fault| fault.is_ruled_out() && !seen.has(fault));
         Self { impossible: observed.as_ref().map_or_else(|| instance.impossible_faults(), ruled_out), observed, ..self }
     }
 
     /// Notes that a lean search left out these properties, one bit each.
-    pub(crate) fn skip(&mut self, instance: &dyn ModelInstance, skipped: u64) {
+    pub(crate) fn skip(&mut self, instance: &dyn ComparedInstance, skipped: u64) {
         self.leave_out(instance, skipped, LEAN);
     }
 
     /// Notes that the search was only for the rows of a KIP's table, so it says nothing about these properties.
-    pub(super) fn skip_beyond_rows(&mut self, instance: &dyn ModelInstance, skipped: u64) {
+    pub(super) fn skip_beyond_rows(&mut self, instance: &dyn ComparedInstance, skipped: u64) {
         let ids = self.leave_out(instance, skipped, BEYOND_ROWS);
         self.exercised.retain(|id| !ids.contains(id));
     }
 
     /// Returns the ids of the properties.
-    fn leave_out(&mut self, instance: &dyn ModelInstance, skipped: u64, when: &'static str) -> Vec<&'static str> {
+    fn leave_out(&mut self, instance: &dyn ComparedInstance, skipped: u64, when: &'static str) -> Vec<&'static str> {
         let properties = instance.properties().into_iter().enumerate();
         let ids: Vec<_> = properties.filter(|(index, _)| skipped >> index & 1 == 1).map(|(_, one)| one.id).collect();
         self.not_exercised.retain(|id| !ids.contains(id));

@@ -1,7 +1,7 @@
 //! The result of comparing one violation.
 
 use fencepost_engine::comparison::{Harm, Harmful};
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 
 use super::{Doubt, Sides};
 use crate::cause::Case;
@@ -49,14 +49,14 @@ pub struct Compared {
     /// True for an added violation whose cause the baseline has after other events or in other bounds.
     pub is_sooner: bool,
     /// The other side within the entry's bounds, unless its settings rule those out.
-    pub other: Option<ResolvedConfig>,
+    pub other: Option<ComparedConfig>,
     /// For a fixed or added violation, the step at which the two runs part, and how they differ there.
     pub parting: Option<(usize, String)>,
 }
 
 impl Compared {
     /// `case` is a violation of one side. If the other side lacks it, the change has the effect `if_absent`.
-    pub(super) fn new(case: &Case, presence: Presence, if_absent: Effect, other: Option<ResolvedConfig>) -> Self {
+    pub(super) fn new(case: &Case, presence: Presence, if_absent: Effect, other: Option<ComparedConfig>) -> Self {
         let effect = match presence {
             Presence::Same(_) | Presence::Elsewhere(_) => Effect::Unchanged,
             // A counterexample is enough to blame a change, but only whole searches can credit it.
@@ -81,7 +81,7 @@ impl Compared {
 
     /// True if the other side was not tried within the very bounds of `case`, because it lacks the user's settings.
     pub(crate) fn has_other_bounds(&self, case: &Case) -> bool {
-        let differs = |other: &ResolvedConfig| {
+        let differs = |other: &ComparedConfig| {
             case.config.bounds.iter().any(|key| other.bound(&key.name).as_ref() != Some(&key.value))
         };
         self.other.as_ref().is_none_or(differs)

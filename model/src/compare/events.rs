@@ -8,7 +8,7 @@ use fencepost_engine::effort;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::script::Script;
 use fencepost_registry::baseline::Unpatched;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 
 use super::Side;
 
@@ -24,8 +24,8 @@ const LEAST_TIME: Duration = Duration::from_millis(30);
 pub(crate) struct Sides {
     /// The question of `changed`.
     pub(crate) question: Question,
-    pub(crate) changed: ResolvedConfig,
-    pub(crate) baseline: ResolvedConfig,
+    pub(crate) changed: ComparedConfig,
+    pub(crate) baseline: ComparedConfig,
 }
 
 pub(crate) struct Outcome {
@@ -43,8 +43,8 @@ impl Sides {
     pub(crate) fn new<S: Side>(baseline: &S, design: &S, question: &Question) -> Option<Self> {
         let registry = design.diagnoser().registry;
         let question = Question { walks: Some(Question::EXHAUSTIVE), ..design.own(question) };
-        let changed = registry.configure(&question).ok()?;
-        let baseline = registry.configure(&baseline.own(&question)).ok()?;
+        let changed = registry.compared(&question).ok()?;
+        let baseline = registry.compared(&baseline.own(&question)).ok()?;
         (changed.instance.name() != baseline.instance.name()).then_some(Self { question, changed, baseline })
     }
 

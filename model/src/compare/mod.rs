@@ -21,7 +21,7 @@ pub(crate) mod presence;
 use fencepost_engine::comparison::{Harm, Timing};
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::baseline::Unpatched;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 
 pub(crate) use self::behaviour::differs_near;
 pub(crate) use self::effect::{Compared, Effect, Presence};
@@ -35,7 +35,7 @@ pub(crate) trait Side {
     /// This side's design within the bounds of `question`.
     fn own(&self, question: &Question) -> Question;
     /// This side where it must show a violation of `other`. The last one is searched.
-    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, ResolvedConfig)>;
+    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, ComparedConfig)>;
     /// False if the repair would undo the change that is being judged.
     fn keeps_change(&self, repair: &Repair) -> bool;
     /// The shortest violation of a property under one of this side's questions.
@@ -47,7 +47,7 @@ pub(crate) trait Side {
         true
     }
     /// The budgets with which a fix must hold too, each with its higher value.
-    fn raised_budgets(&self, config: &ResolvedConfig) -> Vec<(String, String)>;
+    fn raised_budgets(&self, config: &ComparedConfig) -> Vec<(String, String)>;
 }
 
 pub(crate) struct Comparison<'a, S> {
@@ -100,7 +100,7 @@ impl<S: Side> Comparison<'_, S> {
         &self,
         cause: &Cause,
         case: &Case,
-        counterparts: &[(Question, ResolvedConfig)],
+        counterparts: &[(Question, ComparedConfig)],
     ) -> Result<Presence, Box<Compared>> {
         let baseline = self.baseline;
         let diagnoser = baseline.diagnoser();
@@ -156,7 +156,7 @@ impl<S: Side> Comparison<'_, S> {
     }
 
     /// Repeats the steps, searches their bounds, looks for the cause in other bounds, and then searches slightly larger ones.
-    fn in_design(&self, cause: &Cause, case: &Case, counterparts: &[(Question, ResolvedConfig)]) -> Presence {
+    fn in_design(&self, cause: &Cause, case: &Case, counterparts: &[(Question, ComparedConfig)]) -> Presence {
         let design = self.design;
         let diagnoser = design.diagnoser();
         let found = self.find(design, cause, case, &questions(counterparts));
@@ -193,14 +193,14 @@ impl<S: Side> Comparison<'_, S> {
     }
 
     /// A change often only makes a bug need one more event. So this searches with each budget in turn raised by one.
-    fn beyond(&self, cause: &Cause, case: &Case, (question, config): &(Question, ResolvedConfig)) -> Presence {
+    fn beyond(&self, cause: &Cause, case: &Case, (question, config): &(Question, ComparedConfig)) -> Presence {
         let mut searched = Vec::new();
         let mut doubt = None;
         for (key, value) in self.design.raised_budgets(config) {
             let mut larger = question.clone();
             larger.bounds.push((key.clone(), value.clone()));
             // The model has no more of it.
-            if self.design.diagnoser().registry.configure(&larger).is_err() {
+            if self.design.diagnoser().registry.compared(&larger).is_err() {
                 continue;
             }
             match self.find(self.design, cause, case, &[larger]) {
@@ -220,12 +220,12 @@ impl<S: Side> Comparison<'_, S> {
     }
 }
 
-fn questions(counterparts: &[(Question, ResolvedConfig)]) -> Vec<Question> {
+fn questions(counterparts: &[(Question, ComparedConfig)]) -> Vec<Question> {
     counterparts.iter().map(|(question, _)| question.clone()).collect()
 }
 
 /// True if the baseline program does not have the property that the case violates.
-fn lacks_property(baseline: &ResolvedConfig, case: &Case) -> bool {
+fn lacks_property(baseline: &ComparedConfig, case: &Case) -> bool {
     let Some(unpatched) = Unpatched::of(baseline.instance.as_ref()) else { return false };
     !case.is_stall() && !unpatched.own_properties().iter().any(|name| name == case.property_name())
 }
@@ -233,7 +233,7 @@ fn lacks_property(baseline: &ResolvedConfig, case: &Case) -> bool {
 /// True if the change that removes the cause is part of the side's rules, as when it only undoes the user's change.
 fn has_fix_of(side: &impl Side, cause: &Cause, case: &Case) -> bool {
     let name_with =
-        |question: &Question| Some(side.diagnoser().registry.configure(question).ok()?.instance.name().to_owned());
+        |question: &Question| Some(side.diagnoser().registry.compared(question).ok()?.instance.name().to_owned());
     let own = side.own(&case.question);
     cause.repair().is_some_and(|fix| name_with(&repaired(&own, [&fix])) == name_with(&own))
 }

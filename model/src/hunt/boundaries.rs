@@ -5,7 +5,7 @@
 
 use fencepost_engine::path::Indices;
 use fencepost_fixtures::yaml;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 use fencepost_registry::names::Name;
 use serde::Deserialize;
 
@@ -33,7 +33,7 @@ impl Boundary {
     }
 
     /// The path in its own configuration, as far as the model offers its steps. Is `None` if it ends within `steps`.
-    pub fn path(&self, config: &ResolvedConfig) -> Option<Indices> {
+    pub fn path(&self, config: &ComparedConfig) -> Option<Indices> {
         let mut path = Indices(vec![0]);
         for step in self.steps.iter().chain(&self.then) {
             let offered = config.instance.next_actions(&path).ok()?;

@@ -8,7 +8,8 @@ use fencepost_engine::events::Observed;
 use fencepost_engine::fair;
 use fencepost_engine::flags::{PropertyFlags, ones};
 use fencepost_engine::keys::text;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::ComparedInstance;
+use fencepost_registry::config::ComparedConfig;
 use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -76,12 +77,12 @@ fn converted(bits: u64, from: usize, to: usize) -> u64 {
     bits & ((1 << from.min(to)) - 1) | bits >> from << to
 }
 
-fn observed(config: &ResolvedConfig) -> Observed {
+fn observed(config: &ComparedConfig) -> Observed {
     config.instance.observed().unwrap_or_default()
 }
 
 impl Tally {
-    pub(super) fn new(design: &ResolvedConfig) -> Self {
+    pub(super) fn new(design: &ComparedConfig) -> Self {
         Self { properties: design.instance.properties().len(), ..Self::default() }
     }
 
@@ -96,7 +97,7 @@ impl Tally {
     }
 
     /// Adds a search or a sample that has just ended.
-    pub(super) fn note(&mut self, config: &ResolvedConfig, flags: PropertyFlags) {
+    pub(super) fn note(&mut self, config: &ComparedConfig, flags: PropertyFlags) {
         let properties = config.instance.properties();
         self.flags.failed |= converted(flags.failed, properties.len(), self.properties);
         self.flags.applied |= converted(flags.applied, properties.len(), self.properties);
@@ -112,18 +113,18 @@ impl Tally {
     }
 
     /// Adds the search for a loss after `when`. It ran without the conditions that `design` has.
-    pub(super) fn note_permitted(&mut self, searched: &ResolvedConfig, design: &ResolvedConfig, when: &str) {
+    pub(super) fn note_permitted(&mut self, searched: &ComparedConfig, design: &ComparedConfig, when: &str) {
         let bits = (searched.instance.properties().len()..).zip(design.instance.conditions());
         let applied = bits.filter(|(_, condition)| condition.outside == when).map(|(bit, _)| 1 << bit).sum();
         self.note(searched, PropertyFlags { failed: 0, applied });
     }
 
     /// The preconditions that no state has met yet, and the conditions that none has left.
-    pub(super) fn unmet(&self, config: &ResolvedConfig) -> u64 {
+    pub(super) fn unmet(&self, config: &ComparedConfig) -> u64 {
         !converted(self.flags.applied, self.properties, config.instance.properties().len())
     }
 
-    pub(super) fn exhaust(&mut self, config: &ResolvedConfig, Searched { counted, time, skipped, .. }: &Searched) {
+    pub(super) fn exhaust(&mut self, config: &ComparedConfig, Searched { counted, time, skipped, .. }: &Searched) {
         self.skipped |= skipped;
         self.has_evidence |= idleness(config.instance.as_ref(), counted).is_none();
         self.exhausted.insert(config.instance.name().to_owned(), (counted.progress.unique, *time));
@@ -136,7 +137,7 @@ impl Tally {
     }
 
     /// The time that it took to exhaust this configuration, if that was done.
-    pub(super) fn time_of(&self, config: &ResolvedConfig) -> Option<Duration> {
+    pub(super) fn time_of(&self, config: &ComparedConfig) -> Option<Duration> {
         self.exhausted.get(config.instance.name()).map(|(_, time)| *time)
     }
 }
@@ -259,7 +260,8 @@ impl Coverage {
         });
         // Only some configurations have an optional property.
         let of_model = design.diagnoser.registry.protocols.iter().filter(|entry| entry.name == design.config.protocol);
-        let all = of_model.flat_map(|entry| &entry.instances).map(|one| &**one).chain([instance]);
+        let all =
+            of_model.flat_map(|entry| &entry.instances).map(|one| &**one as &dyn ComparedInstance).chain([instance]);
         let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(instance);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
         let goals = (design.config.instance.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);

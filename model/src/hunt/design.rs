@@ -7,7 +7,7 @@ use std::sync::Arc;
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::Registry;
-use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question, QuestionError};
 use fencepost_registry::shipped::Shipped;
 use serde_json::Value;
 
@@ -25,9 +25,9 @@ pub(super) struct PinnedDesign<'a> {
     /// The same on the first size that fits the pins, with the rules as the user wrote them.
     pub(super) given: Question,
     /// The configuration of `given`.
-    pub(super) config: ResolvedConfig,
+    pub(super) config: ComparedConfig,
     /// The variant in the least bounds, without the pins.
-    pub(super) general: ResolvedConfig,
+    pub(super) general: ComparedConfig,
     pub(super) is_fixed_variant: bool,
     pub(super) plan: Plan,
     pub(super) stored: Arc<[Stored]>,
@@ -65,11 +65,11 @@ impl<'a> PinnedDesign<'a> {
         stored: Option<Arc<[Stored]>>,
     ) -> Result<Self, QuestionError> {
         question.walks = Some(Question::EXHAUSTIVE);
-        let general = registry.configure(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
+        let general = registry.compared(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
         plan::pin(&mut question, &general);
         let build = |size: &Change| {
             let sized = Question { bounds: [&size.0[..], &question.bounds].concat(), ..question.clone() };
-            registry.configure(&sized).map(|config| (sized, config))
+            registry.compared(&sized).map(|config| (sized, config))
         };
         let plan = Plan::new(&general, &question.bounds, &|size| build(size).is_ok());
         let (given, config) =
@@ -103,17 +103,17 @@ impl<'a> PinnedDesign<'a> {
     }
 
     /// The design within these bounds. The pins replace their values. `None` if the result is invalid.
-    pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, ResolvedConfig)> {
+    pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, ComparedConfig)> {
         bounds.retain(|(key, _)| !self.diagnoser.pinned.contains(key));
         let question = Question { bounds: [bounds, self.question.bounds.clone()].concat(), ..self.question.clone() };
-        let config = self.diagnoser.registry.configure(&question).ok()?;
+        let config = self.diagnoser.registry.compared(&question).ok()?;
         Some((question, config))
     }
 
     /// The design in the bounds of `small`, raised as far as the pins need.
     ///
     /// If the pins add brokers or members, the same bounds come first with those idle.
-    pub(super) fn bounds_of(&self, bounds: &Change, small: &ResolvedConfig) -> Vec<(Question, ResolvedConfig)> {
+    pub(super) fn bounds_of(&self, bounds: &Change, small: &ComparedConfig) -> Vec<(Question, ComparedConfig)> {
         let is_valid = |bounds: &Change| self.within(bounds.clone()).is_some();
         let raised = self.plan.raised(bounds, &self.general, &self.question.bounds, &is_valid);
         let Some((question, config)) = self.within(raised.clone()) else { return Vec::new() };
@@ -127,14 +127,14 @@ impl<'a> PinnedDesign<'a> {
     }
 
     /// The question after these repairs, and its configuration.
-    pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, ResolvedConfig) {
+    pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, ComparedConfig) {
         let question = repaired(question, fixes);
-        let config = self.diagnoser.registry.configure(&question).expect("a repair keeps the bounds valid");
+        let config = self.diagnoser.registry.compared(&question).expect("a repair keeps the bounds valid");
         (question, config)
     }
 
     /// The events that a hunt leaves off and that these bounds have, each as the pin that rules it out and in words.
-    pub(super) fn events_off(&self, config: &ResolvedConfig) -> Vec<(String, String)> {
+    pub(super) fn events_off(&self, config: &ComparedConfig) -> Vec<(String, String)> {
         let mut all = Vec::new();
         for (key, words) in &self.plan.off {
             if let Some(off) = self.general.bound(key).filter(|off| config.bound(key).as_ref() != Some(off)) {
@@ -185,12 +185,12 @@ impl Side for SearchedDesign<'_> {
 
     /// This side within the bounds of a violation of `other`. Its own pins can need larger bounds, and it takes over only
     /// those settings of `other` that its own hunt would try.
-    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, ResolvedConfig)> {
+    fn counterparts(&self, other: &Self, case: &Case) -> Vec<(Question, ComparedConfig)> {
         let mut bounds = Change::between(&self.design.general, &case.config);
         let is_foreign =
             |key: &String| other.design.diagnoser.pinned.contains(key) && !self.design.diagnoser.pinned.contains(key);
         bounds.0.retain(|pair| !is_foreign(&pair.0) || self.design.plan.has(pair));
-        let is_equal = |(_, own): &(Question, ResolvedConfig)| Change::between(&case.config, own).0.is_empty();
+        let is_equal = |(_, own): &(Question, ComparedConfig)| Change::between(&case.config, own).0.is_empty();
         let equal = self.design.within(bounds.clone()).filter(is_equal);
         let mut all = equal.map_or_else(|| self.design.bounds_of(&bounds, &case.config), |equal| vec![equal]);
         for (question, _) in &mut all {
@@ -235,7 +235,7 @@ impl Side for SearchedDesign<'_> {
     }
 
     /// Each budget that the bounds use and that the user has not pinned, with its next value.
-    fn raised_budgets(&self, config: &ResolvedConfig) -> Vec<(String, String)> {
+    fn raised_budgets(&self, config: &ComparedConfig) -> Vec<(String, String)> {
         let mut all = Vec::new();
         for (key, least) in config.bounds.iter().zip(&self.design.general.bounds) {
             if self.design.plan.is_budget(&key.name) && !self.design.diagnoser.pinned.contains(&key.name) {

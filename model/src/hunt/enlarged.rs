@@ -4,7 +4,7 @@
 //! before the system is at rest. So the path is followed only loosely.
 
 use fencepost_engine::keys::{About, text};
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 
 use crate::cause::{Case, Diagnoser};
 
@@ -17,7 +17,7 @@ const SETTLES: &str = "settles";
 ///
 /// It may raise the budgets that are not pinned: a longer retention needs more time, and a further replica more outages.
 pub fn enlarged(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Option<Case> {
-    let large = diagnoser.registry.configure(question).ok()?;
+    let large = diagnoser.registry.compared(question).ok()?;
     let is_lower =
         |(old, new): (&About, &About)| numbers(old).into_iter().zip(numbers(new)).any(|(old, new)| new < old);
     if small.config.bounds.iter().zip(&large.bounds).any(is_lower) {
@@ -33,7 +33,7 @@ fn numbers(key: &About) -> Vec<u8> {
 }
 
 /// Raises each key that the path uses, if it is no setting of Kafka, and the path's own violation does not depend on it.
-fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, large: &ResolvedConfig) -> Question {
+fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, large: &ComparedConfig) -> Question {
     let mut roomy = question.clone();
     for (key, now) in small.config.bounds.iter().zip(&large.bounds) {
         let is_free = key.value == now.value && key.kafka_name.is_none() && !diagnoser.pinned.contains(&key.name);
@@ -46,7 +46,7 @@ fn with_more_room(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question, 
             Question { bounds, ..question.clone() }
         };
         let is_harmless = |more: &u8| {
-            diagnoser.registry.configure(&raised(&roomy, *more)).is_ok()
+            diagnoser.registry.compared(&raised(&roomy, *more)).is_ok()
                 && diagnoser.moved(small, raised(&small.question, *more)).is_some()
         };
         if let Some(more) = MORE_ROOM.into_iter().find(is_harmless) {
@@ -61,7 +61,7 @@ fn varied(diagnoser: &Diagnoser<'_>, small: &Case, question: &Question) -> Optio
     if small.config.bound(SETTLES).is_some() && diagnoser.pinned.iter().all(|key| key != SETTLES) {
         settled.bounds.push((SETTLES.to_owned(), true.to_string()));
     }
-    let config = diagnoser.registry.configure(&settled).ok()?;
+    let config = diagnoser.registry.compared(&settled).ok()?;
     let (model, property) = (&config.instance, config.instance.find_property(small.property_id()).ok()?);
     let path = model.varied(&small.config.instance.script(&small.path), property, &diagnoser.limits)?;
     let script = model.shortened(&model.script(&path), property);

@@ -9,7 +9,7 @@ use fencepost_bugs::limits::KnownLimits;
 use fencepost_engine::events::Observed;
 use fencepost_engine::fair;
 use fencepost_registry::UnknownName;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 
 use super::Judged;
 use super::plan::Change;
@@ -124,7 +124,7 @@ pub(super) fn name(cause: &Cause, case: &Case) -> String {
 }
 
 /// Checks the argument of `--until`, and returns the own names of the bugs, the other cause or the property that it means.
-fn causes_named(name: &str, config: &ResolvedConfig) -> Result<Vec<String>, UnknownName> {
+fn causes_named(name: &str, config: &ComparedConfig) -> Result<Vec<String>, UnknownName> {
     if let successors @ [_, ..] = KnownLimits::successors(name) {
         return Ok(successors.to_vec());
     }
@@ -139,7 +139,7 @@ fn causes_named(name: &str, config: &ResolvedConfig) -> Result<Vec<String>, Unkn
     })
 }
 
-fn cause_named(name: &str, config: &ResolvedConfig) -> Result<String, UnknownName> {
+fn cause_named(name: &str, config: &ComparedConfig) -> Result<String, UnknownName> {
     let bugs = Repair::all(config).into_iter().flat_map(|repair| {
         repair.kafka_bugs(config).into_iter().map(move |bug| (bug, Cause::Design(repair.clone()).name("")))
     });
@@ -190,7 +190,7 @@ pub(super) struct Wanted {
 }
 
 impl Wanted {
-    pub(super) fn new(until: Option<String>, config: &ResolvedConfig) -> Result<Self, UnknownName> {
+    pub(super) fn new(until: Option<String>, config: &ComparedConfig) -> Result<Self, UnknownName> {
         let names = until.as_ref().map_or(Ok(Vec::new()), |until| causes_named(until, config))?;
         Ok(Self { until, names })
     }
@@ -296,7 +296,7 @@ impl Found {
 
     /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
     /// The repair of a new cause may also remove the code that a mutant is planted in.
-    pub(super) fn hides_cause(&self, repair: &Repair, config: &ResolvedConfig) -> bool {
+    pub(super) fn hides_cause(&self, repair: &Repair, config: &ComparedConfig) -> bool {
         let parts = Bug::modelled_findings().filter(|finding| finding.rule.is_some_and(|(key, _)| repair.implies(key)));
         let fixed = repair.findings(config.model()).chain(parts.filter(|one| one.protocol == config.model()));
         let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());

@@ -69,7 +69,7 @@ use std::time::{Duration, Instant};
 
 use fencepost_engine::limits::Limits;
 use fencepost_registry::Registry;
-use fencepost_registry::config::{QuestionError, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, QuestionError};
 
 use self::blame::Pair;
 use self::budget::{Budget, Phase};
@@ -133,7 +133,7 @@ impl<'a> Hunt<'a> {
     }
 
     /// The user's design on the first size that fits its pins.
-    pub(crate) fn config(&self) -> &ResolvedConfig {
+    pub(crate) fn config(&self) -> &ComparedConfig {
         &self.design().config
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use fencepost_engine::comparison::Graph;
 use fencepost_engine::path::Indices;
 use fencepost_registry::baseline::Unpatched;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -64,7 +64,7 @@ pub(crate) struct Unshared {
 
 impl Unshared {
     /// `None` unless another program runs `baseline`. It has the same bounds as `patched`.
-    pub(super) fn new(patched: &ResolvedConfig, baseline: &ResolvedConfig, events: &Events) -> Option<Self> {
+    pub(super) fn new(patched: &ComparedConfig, baseline: &ComparedConfig, events: &Events) -> Option<Self> {
         let unpatched = Unpatched::of(baseline.instance.as_ref())?;
         let instance = &patched.instance;
         let bounds: Vec<_> = patched.bounds.iter().map(|key| key.name.clone()).collect();
@@ -125,7 +125,7 @@ pub(crate) struct Runs {
 }
 
 impl Runs {
-    pub(super) fn new(own: &ResolvedConfig, path: &Indices, other: Option<&ResolvedConfig>) -> Self {
+    pub(super) fn new(own: &ComparedConfig, path: &Indices, other: Option<&ComparedConfig>) -> Self {
         let data = |judgement: Option<Judgement>| {
             let Some(judgement) = judgement else { return Value::Null };
             let mut data = serde_json::to_value(&judgement.timeline).expect("a timeline is plain data");

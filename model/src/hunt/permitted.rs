@@ -4,7 +4,7 @@
 
 use fencepost_engine::path::Indices;
 use fencepost_engine::simulate::Random;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 
 use super::find::Finder;
 use super::plan::Permit;
@@ -34,7 +34,7 @@ impl Finder<'_> {
         let own = Question { unconditional: true, ..question.clone() };
         let (_, config) = self.design.with_fixes(&own, &fixes);
         let property = config.instance.find_property(&permit.property).expect("the plan names a property");
-        let search = move |config: &ResolvedConfig| {
+        let search = move |config: &ComparedConfig| {
             let sample = config.instance.sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
             self.design.diagnoser.case(own, property, &config.instance.script(sample.violations.get(&property)?))
         };

@@ -4,7 +4,7 @@ use fencepost_engine::effort::Prices;
 use fencepost_engine::keys::{About, text};
 use fencepost_engine::simulate::Random;
 use fencepost_fixtures::yaml;
-use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
+use fencepost_registry::config::{ComparedConfig, Question, key_and_value};
 use indexmap::{IndexMap, IndexSet};
 use serde::Deserialize;
 use serde_json::Value;
@@ -31,7 +31,7 @@ impl TryFrom<String> for Change {
 
 impl Change {
     /// The bounds of `to` that differ from those of `from`.
-    pub(super) fn between(from: &ResolvedConfig, to: &ResolvedConfig) -> Self {
+    pub(super) fn between(from: &ComparedConfig, to: &ComparedConfig) -> Self {
         let changed = to.bounds.iter().zip(&from.bounds).filter(|(new, old)| new.value != old.value);
         Self(changed.map(|(key, _)| (key.name.clone(), text(&key.value))).collect())
     }
@@ -54,7 +54,7 @@ impl Change {
 }
 
 /// Gives the question's bounds the keys' own names, also those that it has among its rules under a Kafka name.
-pub(super) fn pin(question: &mut Question, config: &ResolvedConfig) {
+pub(super) fn pin(question: &mut Question, config: &ComparedConfig) {
     let is_bound = |(name, _): &mut (String, String)| config.bounds.iter().any(|key| key.has_kafka_name(name));
     question.bounds.extend(question.rules.extract_if(.., is_bound));
     for (name, value) in &mut question.bounds {
@@ -108,7 +108,7 @@ pub struct Permit {
 
 impl Plan {
     /// The plan for a protocol, without the keys in `pins`. `is_valid` tells if a size is valid with those.
-    pub fn new(config: &ResolvedConfig, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
+    pub fn new(config: &ComparedConfig, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
         let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
         let mut plan = Self::stored(config.model()).unwrap_or_else(|| Self::of_keys(&config.bounds));
         if config.is_patched {
@@ -144,7 +144,7 @@ impl Plan {
     pub(super) fn raised(
         &self,
         size: &Change,
-        general: &ResolvedConfig,
+        general: &ComparedConfig,
         pins: &[(String, String)],
         is_valid: &dyn Fn(&Change) -> bool,
     ) -> Change {

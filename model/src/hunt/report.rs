@@ -9,7 +9,7 @@ use fencepost_engine::fair::Stall;
 use fencepost_engine::program;
 use fencepost_fixtures::program::escape_markdown;
 use fencepost_registry::baseline::Unpatched;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 use fencepost_run::junit::{self, Status, Suite};
 use indexmap::IndexMap;
 
@@ -344,7 +344,7 @@ fn unmet_details(outcome: &HuntResult) -> String {
 }
 
 /// The start of a command that shows a path. Only the program that has found it can do that.
-fn show(config: &ResolvedConfig) -> String {
+fn show(config: &ComparedConfig) -> String {
     let instance = config.instance.as_ref();
     match Unpatched::of(instance).map(Unpatched::address) {
         Some((baseline, name)) => format!("{} show {name}", quoted(&baseline)),

@@ -192,7 +192,7 @@ impl HuntResult {
         let is_listed = own.has_found_wanted || entries.iter().any(|one| hunt.wanted.names.contains(&one.entry.name()));
         let mut outcome = Self {
             label,
-            variant: design_in_words(&baseline.unwrap_or(design).general),
+            variant: design_in_words(baseline.unwrap_or(design).general.instance.as_ref()),
             is_changed: baseline.is_some(),
             change: baseline
                 .map_or_default(|baseline| change_in_words(&design.given, &design.config, &baseline.config)),

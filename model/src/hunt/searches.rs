@@ -17,7 +17,7 @@ use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Counted;
 use fencepost_engine::simulate::Random;
 use fencepost_engine::survey::Strategy;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 use fencepost_registry::{Found, Lean, Query, Until};
 
 use super::Entry;
@@ -46,10 +46,10 @@ pub(super) struct Task<'h> {
 
 impl<'h> Task<'h> {
     pub(super) fn new<R: Send + 'h>(
-        config: ResolvedConfig,
+        config: ComparedConfig,
         reserved: Duration,
-        search: impl FnOnce(&ResolvedConfig) -> R + Send + 'h,
-        handle: impl FnOnce(&ResolvedConfig, R) + Send + 'h,
+        search: impl FnOnce(&ComparedConfig) -> R + Send + 'h,
+        handle: impl FnOnce(&ComparedConfig, R) + Send + 'h,
     ) -> Self {
         let configuration = config.instance.name().to_owned();
         let search = move || -> Handler<'h> {
@@ -72,7 +72,7 @@ pub(super) struct Searched {
 
 impl Finder<'_> {
     /// Searches for at most `time`, or until one of the `wanted` properties is violated.
-    pub(super) fn survey(&self, config: &ResolvedConfig, wanted: u64, time: Duration) -> Searched {
+    pub(super) fn survey(&self, config: &ComparedConfig, wanted: u64, time: Duration) -> Searched {
         let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
         let query = Query { properties: u64::MAX, until: Until::AnyFails(wanted), strategy, lean: Lean::Always };
         let (found, time) = effort::measured(|| effort::within(time, || config.instance.find(query, &self.limits)));
@@ -83,7 +83,7 @@ impl Finder<'_> {
     /// Enters a search's coverage and violations. Returns true if a known fix that the search lacked removes one of those.
     pub(super) fn enter(
         &self,
-        (question, config): (&Question, &ResolvedConfig),
+        (question, config): (&Question, &ComparedConfig),
         searched: &Searched,
         fixes: &[Repair],
     ) -> bool {
@@ -119,7 +119,7 @@ impl Finder<'_> {
         // The first search stops at a violation, because the fix of its cause changes the states anyway.
         let stops_at = if rung.all_fixes { 0 } else { !self.unrepairable() };
         let (fixes_before, time) = (self.known_fixes(), rung.time().min(most));
-        let handle = move |config: &ResolvedConfig, searched: Searched| {
+        let handle = move |config: &ComparedConfig, searched: Searched| {
             let lacked_a_fix = self.enter((&question, config), &searched, &fixes);
             let has_new_fix = self.known_fixes() != fixes_before;
             let mut work = self.work();
@@ -164,7 +164,7 @@ impl Finder<'_> {
             .and_then(|case| self.design.diagnoser.moved(case, question.clone()))
             .map_or(Indices(vec![0]), |case| case.path);
         let unmet = self.work().tally.unmet(&config);
-        let search = move |config: &ResolvedConfig| {
+        let search = move |config: &ComparedConfig| {
             config.instance.sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits)
         };
         Task::new(config, self.sample_time(), search, move |config, sample| {
@@ -192,7 +192,7 @@ impl Finder<'_> {
             _ => return self.sample(question, fixes, Some(&entry.case), levels, random),
         };
         let (question, config) = self.design.with_fixes(question, &fixes);
-        let search = move |_: &ResolvedConfig| {
+        let search = move |_: &ComparedConfig| {
             effort::within(FOLLOW_UP_TIME, || self.design.diagnoser.searched(question, property, &self.limits))
         };
         Task::new(config, FOLLOW_UP_TIME, search, move |_, case| {
@@ -207,7 +207,7 @@ impl Finder<'_> {
     fn triage_all(
         &self,
         question: &Question,
-        config: &ResolvedConfig,
+        config: &ComparedConfig,
         mut paths: Vec<(usize, Indices)>,
         fixes: &[Repair],
     ) -> bool {

@@ -2,7 +2,7 @@
 
 use fencepost_engine::fair;
 use fencepost_engine::simulate::Random;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 
 use super::find::Finder;
 use super::searches::{SAMPLE_STEPS, Task};
@@ -27,7 +27,7 @@ impl Finder<'_> {
             (question, config) = self.design.with_fixes(&question, &fixes);
         }
         let steps = SAMPLE_STEPS / usize::from(FEWER);
-        let search = move |config: &ResolvedConfig| config.instance.fair_runs(&mut random, steps, &self.limits);
+        let search = move |config: &ComparedConfig| config.instance.fair_runs(&mut random, steps, &self.limits);
         Some(Task::new(config, 2 * self.sample_time() / FEWER.into(), search, move |config, runs| {
             self.work().tally.fair_runs += runs.decided;
             for path in &runs.stalls {

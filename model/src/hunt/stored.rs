@@ -8,7 +8,7 @@ use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
 use fencepost_engine::path::Indices;
 use fencepost_engine::script::Script;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 use fencepost_registry::names::Name;
 use fencepost_registry::{GENERAL, Registry};
 use indexmap::IndexMap;
@@ -35,7 +35,7 @@ const OUTSIDE: &str = "outside";
 const DOWN: &str = "down";
 
 /// The bounds with which the brokers or members that `large` has beyond `small` start idle, so that no step waits for them.
-pub fn idle(small: &ResolvedConfig, large: &ResolvedConfig) -> Option<Change> {
+pub fn idle(small: &ComparedConfig, large: &ComparedConfig) -> Option<Change> {
     let counts = |key: &str| small.bound(key)?.as_u64().zip(large.bound(key)?.as_u64()).filter(|(old, new)| old < new);
     let (key, value) = if let Some(down) = small.bound(DOWN) {
         let (old, new) = counts("replicas")?;
@@ -55,7 +55,7 @@ pub struct Stored {
     /// The question that it was found in.
     pub origin: Question,
     /// The configuration of that question.
-    pub config: ResolvedConfig,
+    pub config: ComparedConfig,
     /// The keys in which it differs from the general bounds.
     pub(super) bounds: Change,
     pub(super) property: usize,
@@ -69,11 +69,11 @@ impl Stored {
     pub fn all(registry: &Registry, protocol: &str) -> Vec<Self> {
         let Some(model) = Model::named(protocol) else { return Vec::new() };
         let build = |name: &str| {
-            Question::parse(name).and_then(|question| registry.configure(&question)).expect("a built-in name is valid")
+            Question::parse(name).and_then(|question| registry.compared(&question)).expect("a built-in name is valid")
         };
         let general = build(&format!("{protocol}/fixed/{GENERAL}"));
         let load =
-            |about: &str, configuration: &str, property: &str, path: &dyn Fn(&ResolvedConfig) -> Option<Indices>| {
+            |about: &str, configuration: &str, property: &str, path: &dyn Fn(&ComparedConfig) -> Option<Indices>| {
                 let config = build(configuration);
                 // A mistake can break an invariant in the path's own design, which need not be the hunted one.
                 let script = catch_unwind(AssertUnwindSafe(|| config.instance.stored_script(&path(&config)?).ok()));
@@ -110,7 +110,7 @@ impl Stored {
 
     /// The steps that the path has in the baseline program, if they lead to its violation there.
     fn in_baseline(&self, registry: &Registry, path: &Indices) -> Option<Script> {
-        let instance = registry.configure(&Question { is_unpatched: true, ..self.origin.clone() }).ok()?.instance;
+        let instance = registry.compared(&Question { is_unpatched: true, ..self.origin.clone() }).ok()?.instance;
         let script = instance.stored_script(path).ok()?;
         instance.follow(&script, self.property).map(|_| script)
     }
@@ -128,7 +128,7 @@ impl Stored {
     }
 
     /// The other properties that the path violates in `config`.
-    fn other_violations<'a>(&'a self, config: &'a ResolvedConfig) -> impl Iterator<Item = usize> {
+    fn other_violations<'a>(&'a self, config: &'a ComparedConfig) -> impl Iterator<Item = usize> {
         let others = (0..config.instance.properties().len()).filter(|property| *property != self.property);
         others
             .filter(|property| self.script.as_ref().is_some_and(|own| config.instance.follow(own, *property).is_some()))
@@ -270,7 +270,7 @@ impl Finder<'_> {
         let fixes = self.fixes(&|found, repair| found.hides_cause(repair, &own));
         let (question, config) = self.design.with_fixes(&misfit.question, &fixes);
         let wanted = misfit.properties;
-        let search = move |config: &ResolvedConfig| self.survey(config, wanted, time);
+        let search = move |config: &ComparedConfig| self.survey(config, wanted, time);
         Task::new(config, time, search, move |config, searched| {
             self.enter((&question, config), &searched, &fixes);
             let tally = &mut self.work().tally;
@@ -285,10 +285,10 @@ impl Finder<'_> {
     fn fitting(
         &self,
         stored: &Stored,
-        candidates: &[(Question, ResolvedConfig)],
-    ) -> Option<(Question, ResolvedConfig)> {
+        candidates: &[(Question, ComparedConfig)],
+    ) -> Option<(Question, ComparedConfig)> {
         let (last, earlier) = candidates.split_last()?;
-        let fits = |(question, _): &&(Question, ResolvedConfig)| {
+        let fits = |(question, _): &&(Question, ComparedConfig)| {
             if stored.is_boundary {
                 stored.case(&self.design.diagnoser, question.clone()).is_some()
             } else {
@@ -299,10 +299,10 @@ impl Finder<'_> {
     }
 
     /// If the path violates a property in the user's design without the pins, looks for that violation with them.
-    fn carried_over(&self, stored: &Stored, candidates: &[(Question, ResolvedConfig)]) -> Option<Case> {
+    fn carried_over(&self, stored: &Stored, candidates: &[(Question, ComparedConfig)]) -> Option<Case> {
         let small = Question { bounds: self.design.own_bounds(stored).0, ..self.design.question.clone() };
         let small = stored.case(&self.design.diagnoser, small.clone()).or_else(|| {
-            let property = stored.other_violations(&self.design.diagnoser.registry.configure(&small).ok()?).next()?;
+            let property = stored.other_violations(&self.design.diagnoser.registry.compared(&small).ok()?).next()?;
             self.design.diagnoser.case(small, property, stored.script.as_ref()?)
         })?;
         candidates.iter().find_map(|(question, _)| enlarged(&self.design.diagnoser, &small, question))

@@ -23,11 +23,11 @@ pub(super) fn idle_changes(hunt: &Hunt<'_>, outcome: &HuntResult) -> Vec<String>
     let shows_effect = |change: &OwnChange, (bounds, reach): (Change, Reach<'_>)| {
         let (question, with) = design.within(bounds)?;
         let Question { base, rules, .. } = change.without.clone();
-        let without = registry.configure(&Question { base, rules, ..question }).ok()?;
+        let without = registry.compared(&Question { base, rules, ..question }).ok()?;
         takes_effect(&with, &without, reach, &limits).ok()
     };
     let mut changes =
-        own_changes(&design.given, &design.config, &|question| registry.configure(question).ok(), registry);
+        own_changes(&design.given, &design.config, &|question| registry.compared(question).ok(), registry);
     changes.retain(|change| hunt.policy.needs_effect_of(&change.key));
     changes.retain(|change| places(hunt, outcome).into_iter().all(|place| shows_effect(change, place) != Some(true)));
     changes

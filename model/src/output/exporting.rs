@@ -8,6 +8,7 @@ use fencepost_engine::protocol::{Aim, Goal};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::trace::Role;
 use fencepost_fixtures::{Document, reader};
+use fencepost_registry::ComparedInstance;
 use fencepost_registry::ModelInstance;
 use fencepost_registry::baseline::Unpatched;
 use fencepost_run::TestFolder;
@@ -21,8 +22,8 @@ use crate::traces;
 struct Harm<'a> {
     name: String,
     title: String,
-    changed: &'a dyn ModelInstance,
-    baseline: &'a dyn ModelInstance,
+    changed: &'a dyn ComparedInstance,
+    baseline: &'a dyn ComparedInstance,
     /// A path of `changed`.
     path: &'a Indices,
 }
@@ -74,9 +75,9 @@ impl Harm<'_> {
         // A property can judge a request that is still in flight, so both sides go on until they are at rest.
         let path = self.changed.settled(&self.changed.script(self.path));
         let repetition = self.baseline.settled(&self.changed.script(&path));
-        let text = match Unpatched::of(self.baseline) {
-            Some(unpatched) => unpatched.trace(&repetition)?,
-            None => yaml(self.baseline, &repetition)?,
+        let text = match self.baseline.local() {
+            Some(baseline) => yaml(baseline, &repetition)?,
+            None => Unpatched::of(self.baseline).expect("another program runs it").trace(&repetition)?,
         };
         let mut trace =
             reader::document(&text).map_err(|error| format!("the baseline's trace is unreadable: {error}"))?;
@@ -92,10 +93,11 @@ impl Harm<'_> {
 
     /// True if the changed design gives the trace's responses. `path` has its own run of those steps.
     fn passes(&self, trace: &Document, path: &Indices) -> Result<bool, String> {
-        if let Some(passes) = traces::of(self.changed).passes_trace(trace) {
+        let changed = self.changed.local().expect("this program has the change");
+        if let Some(passes) = traces::of(changed).passes_trace(trace) {
             return Ok(passes);
         }
-        let mut own = document(self.changed, path)?;
+        let mut own = document(changed, path)?;
         own.header_mut().clone_from(trace.header());
         Ok(own == *trace)
     }

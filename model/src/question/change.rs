@@ -7,6 +7,7 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Walks;
 use fencepost_registry::Registry;
+use fencepost_registry::config::ComparedConfig;
 use fencepost_registry::config::{Question, ResolvedConfig};
 use fencepost_registry::names::Name;
 use fencepost_registry::release::Release;
@@ -42,17 +43,15 @@ pub(crate) enum Reach<'a> {
 
 /// True if a state within reach has other successors or results in the two designs, which have the same bounds.
 pub(crate) fn takes_effect(
-    with: &ResolvedConfig,
-    without: &ResolvedConfig,
+    with: &ComparedConfig,
+    without: &ComparedConfig,
     reach: Reach<'_>,
     limits: &Limits,
 ) -> Result<bool, StopReason> {
-    let changed = with.instance.as_ref();
-    let unchanged = without.instance.as_ref();
     // Two programs share no type of state.
-    if without.question().is_unpatched {
+    let (Some(changed), Some(unchanged)) = (with.instance.local(), without.instance.local()) else {
         return Ok(differs_near(with, without, &Indices(vec![0]), limits));
-    }
+    };
     match reach {
         Reach::Story(story) => story.differs(changed, unchanged, limits),
         Reach::Walks(walks) => changed.with_walks(walks).differs_from(unchanged, limits),
@@ -71,8 +70,8 @@ pub(crate) fn takes_effect(
 /// The changes of `given` that must take effect. `config` has its rules.
 pub(crate) fn own_changes(
     given: &Question,
-    config: &ResolvedConfig,
-    build: &dyn Fn(&Question) -> Option<ResolvedConfig>,
+    config: &ComparedConfig,
+    build: &dyn Fn(&Question) -> Option<ComparedConfig>,
     registry: &Registry,
 ) -> Vec<OwnChange> {
     let without_rules = |key: &str, is_left_out: &dyn Fn(&str) -> bool| {
@@ -90,7 +89,7 @@ pub(crate) fn own_changes(
             all.extend(without_rules(first, &|_| true));
         }
     }
-    if let Some(mutant) = mutant_of(given, config) {
+    if let Some(mutant) = mutant_of(given, config.question()) {
         let mut without = repaired(given, [&Repair::Mutant(mutant.to_owned())]);
         if without.base != given.base {
             without = without_mutant(given, registry);
@@ -105,15 +104,15 @@ pub(crate) fn own_changes(
 
 /// True if the design has rules or a mutant of the user's.
 pub(crate) fn is_changed(given: &Question, config: &ResolvedConfig) -> bool {
-    !config.changed_rules.is_empty() || mutant_of(given, config).is_some()
+    !config.changed_rules.is_empty() || mutant_of(given, config.question()).is_some()
 }
 
 /// The mutant in the name, unless a fix has removed it.
-fn mutant_of<'q>(given: &'q Question, config: &ResolvedConfig) -> Option<&'q str> {
-    given.parts().mutant.filter(|mutant| config.question().parts().mutant == Some(mutant))
+fn mutant_of<'q>(given: &'q Question, design: &Question) -> Option<&'q str> {
+    given.parts().mutant.filter(|mutant| design.parts().mutant == Some(mutant))
 }
 
-fn is_setting(name: &str, config: &ResolvedConfig) -> bool {
+fn is_setting<S>(name: &str, config: &ResolvedConfig<S>) -> bool {
     config.bounds.iter().any(|key| key.has_kafka_name(name))
 }
 
@@ -159,7 +158,7 @@ pub(super) fn is_named_by(cause: &str, given: &Question, config: &ResolvedConfig
         return has_changed(key);
     }
     let base = Name { mutant: None, ..given.parts() }.to_string();
-    let Ok(baseline) = registry.configure(&Question { base, ..Question::default() }) else { return false };
+    let Ok(baseline) = registry.compared(&Question { base, ..Question::default() }) else { return false };
     let has_value =
         |(key, value): (&str, &str)| baseline.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
     let is_undone = |bug: &'static Bug| {

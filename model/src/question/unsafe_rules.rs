@@ -8,7 +8,7 @@ use fencepost_engine::comparison;
 use fencepost_engine::keys::text;
 use fencepost_engine::program;
 use fencepost_fixtures::service::Service;
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 
 use super::{Accepted, Harm, Policy, Ruling, harm_name};
 
@@ -22,7 +22,7 @@ pub(crate) struct UnsafeRule {
 }
 
 impl UnsafeRule {
-    pub(crate) fn all(design: &ResolvedConfig, baseline: &ResolvedConfig, policy: &Policy) -> Vec<Self> {
+    pub(crate) fn all(design: &ComparedConfig, baseline: &ComparedConfig, policy: &Policy) -> Vec<Self> {
         let mut all = Vec::new();
         for rule in &design.rules {
             if baseline.rules.iter().any(|old| old.name == rule.name && old.value == rule.value) {

@@ -2,11 +2,11 @@
 
 use fencepost_bugs::{Bug, PendingChange};
 use fencepost_engine::keys::text;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 use fencepost_registry::shipped::Shipped;
 
 /// A sentence for each fix that `given` names, and for the mutant, each rule and each setting in which the designs differ.
-pub(crate) fn change_in_words(given: &Question, design: &ResolvedConfig, baseline: &ResolvedConfig) -> Vec<String> {
+pub(crate) fn change_in_words(given: &Question, design: &ComparedConfig, baseline: &ComparedConfig) -> Vec<String> {
     let mut sentences = Vec::new();
     for (name, value) in given.rules.iter().filter(|(name, _)| design.rules.iter().all(|rule| rule.name != *name)) {
         if let Some(change) = PendingChange::named(name) {

@@ -7,6 +7,7 @@ use clap::{Arg, Args};
 use fencepost_engine::keys::text;
 use fencepost_engine::protocol::Walks;
 use fencepost_registry::Registry;
+use fencepost_registry::config::ComparedConfig;
 use fencepost_registry::config::{Question, ResolvedConfig, key_and_value};
 
 use super::question_files::{self, files_of, is_question_file};
@@ -83,7 +84,7 @@ impl Overrides {
         for name in names {
             let given = self.applied_to(question_named(name, registry)?, walks);
             let config = registry.configure(&given).map_err(|error| with_meant_keys(error, &given, registry))?;
-            warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &config);
+            warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &config.compared());
             warn_of_idle_rules(&self.rule, &question_named(name, registry)?, registry);
             let is_renamed = name.split(':').next() != Some(&config.question().base);
             let mut request = Request {
@@ -104,7 +105,7 @@ impl Overrides {
             for warning in file.warnings(&check.config, registry) {
                 warn(&format!("{}: {warning}", path.display()));
             }
-            warn_of_conflicts(&self.set, &check.config);
+            warn_of_conflicts(&self.set, &check.config.compared());
             checks.push(check);
         }
         for check in &mut checks {
@@ -221,7 +222,7 @@ impl Overrides {
 }
 
 /// Warns about each bound that a later one replaces with another value.
-pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], config: &ResolvedConfig) {
+pub(crate) fn warn_of_conflicts(bounds: &[(String, String)], config: &ComparedConfig) {
     for key in &config.bounds {
         let mut given = bounds.iter().filter(|(name, _)| key.is_named(name));
         let Some((last, wins)) = given.next_back() else { continue };

@@ -20,10 +20,11 @@ use fencepost_bugs::Bug;
 use fencepost_bugs::KafkaRelease;
 use fencepost_engine::keys::text;
 use fencepost_engine::timeline::Timeline;
-use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
+use fencepost_registry::ComparedInstance;
+use fencepost_registry::config::{Question, QuestionError};
 use fencepost_registry::names::Name;
 use fencepost_registry::shipped::Shipped;
-use fencepost_registry::{ModelInstance, Registry, variant_of_release};
+use fencepost_registry::{Registry, variant_of_release};
 
 pub(crate) use self::comparison::{Column, Comparison, Rejected, Table};
 pub(crate) use self::designs::{Design, designs, releases_and_fix};
@@ -112,7 +113,7 @@ fn in_release(own: &Question, release: KafkaRelease, registry: &Registry) -> Res
 }
 
 /// The release that a configuration stands for, unless it has a mutant or changed rules.
-pub(crate) fn release_of(instance: &dyn ModelInstance) -> Option<KafkaRelease> {
+pub(crate) fn release_of(instance: &dyn ComparedInstance) -> Option<KafkaRelease> {
     let question = instance.question();
     let name = question.parts();
     if name.mutant.is_some() || !question.rules.is_empty() {
@@ -125,11 +126,11 @@ pub(crate) fn release_of(instance: &dyn ModelInstance) -> Option<KafkaRelease> {
 }
 
 /// A design without changes, as in "Kafka 4.4.0" or "the fixed variant".
-pub(crate) fn design_in_words(config: &ResolvedConfig) -> String {
-    let variant = config.question().parts().variant;
-    match release_of(config.instance.as_ref()) {
+pub(crate) fn design_in_words(design: &dyn ComparedInstance) -> String {
+    let variant = design.question().parts().variant;
+    match release_of(design) {
         Some(release) => format!("Kafka {release}"),
-        None if Shipped::named(config.model()).is_some_and(|one| one.fixed == variant) => {
+        None if Shipped::named(design.model()).is_some_and(|one| one.fixed == variant) => {
             "the fixed variant".to_owned()
         }
         None => format!("the variant {variant}"),

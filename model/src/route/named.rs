@@ -9,6 +9,7 @@ use fencepost_bugs::{Bug, Status};
 use fencepost_engine::limits::{Limits, Silent};
 use fencepost_engine::path::Indices;
 use fencepost_engine::runs::Shortest;
+use fencepost_registry::ComparedInstance;
 use fencepost_registry::names::Name;
 use fencepost_registry::{ModelInstance, Registry, variant_of_release};
 
@@ -150,7 +151,7 @@ impl BugRun {
     }
 
     /// True if `instance` is this run's configuration.
-    pub(crate) fn is_in(&self, instance: &dyn ModelInstance, registry: &Registry) -> bool {
+    pub(crate) fn is_in(&self, instance: &dyn ComparedInstance, registry: &Registry) -> bool {
         registry.resolve(&self.configuration).is_ok_and(|own| own.name() == instance.name())
     }
 }

@@ -28,7 +28,8 @@ impl NamedBug {
         let Some((bug, release)) = self.past().zip(self.release()) else { return Ok(shortest.clone()) };
         let case = self.moved_to(bug, release, shortest, registry);
         let case = case.ok_or_else(|| format!("The steps of {} do not show it in Kafka {release}.", bug.name))?;
-        Ok(Violation { instance: case.config.instance, path: case.path, property: shortest.property })
+        let instance = registry.configure(case.config.question()).map_err(|error| error.to_string())?.instance;
+        Ok(Violation { instance, path: case.path, property: shortest.property })
     }
 
     /// The same steps under the rules and all the bugs of the release, if they show the violation there.

@@ -89,7 +89,7 @@ impl Story {
             is_before: &|name| {
                 oldest.is_some_and(|oldest| oldest < KafkaRelease::named(name).expect("a known release"))
             },
-            baseline: baseline.map(ModelInstance::protocol),
+            baseline: baseline.map(fencepost_registry::ComparedInstance::protocol),
         };
         let played = instance.play(&plot, limits);
         let (used_holds, waits) = (schedule.used_holds.take(), schedule.waits.take());

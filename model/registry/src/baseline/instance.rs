@@ -4,12 +4,8 @@
 //! is the twin's, and is translated for each call. A property that the baseline lacks never fails there.
 
 use std::any::Any;
-use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};
 
-use fencepost_distributed::fingerprint::Width;
-use fencepost_distributed::live::{Live, Stopped};
-use fencepost_distributed::settle::Explored;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::comparison::{Graph, Scope};
 use fencepost_engine::condition::ConditionScope;
@@ -17,29 +13,23 @@ use fencepost_engine::effort;
 use fencepost_engine::events::Observed;
 use fencepost_engine::fair::{self, Runs, Stall};
 use fencepost_engine::flags::{PropertyFlags, ones};
-use fencepost_engine::goals::{AimError, MissError, Sought};
-use fencepost_engine::limits::{Limits, Observer, StopReason};
+use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::{Indices, PathError};
-use fencepost_engine::plot::{Played, Plot};
-use fencepost_engine::predicate::Wanted;
-use fencepost_engine::protocol::{Aim, Tier, Walks};
-use fencepost_engine::runs::{Counted, Order, Shortest};
+use fencepost_engine::protocol::{Tier, Walks};
+use fencepost_engine::runs::Counted;
 use fencepost_engine::script::{ForeignScript, NamedScript, Script};
-use fencepost_engine::search::Labels;
 use fencepost_engine::simulate::Random;
-use fencepost_engine::state_space::StateSpace;
 use fencepost_engine::swarm::Sample;
 use fencepost_engine::timeline::Timeline;
-use fencepost_engine::verbs::{Move, Obstacle, Undone};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use timely::worker::Worker;
 
 use super::program::Program;
 use super::wire::{Keys, Method, Steps, digest};
-use crate::config::{Question, QuestionError, ResolvedConfig};
-use crate::traces::Exporter;
-use crate::{Claims, Describe, Found, ModelInstance, Paths, Property, Query, Sampling, Search, Stories, Until};
+use crate::config::Question;
+use crate::{
+    Claims, ComparedInstance, Describe, Found, ModelInstance, Paths, Property, Query, Sampling, Search, Until,
+};
 
 #[derive(Clone)]
 pub struct Unpatched {
@@ -88,11 +78,6 @@ impl ForeignScript for ForeignPath {
     }
 }
 
-/// A review needs neither the searches of `check` nor the explorer of its baseline.
-fn only_in_its_program() -> ! {
-    unreachable!("a review does not ask its baseline for this")
-}
-
 impl Unpatched {
     pub(super) fn new(program: Arc<Program>, twin: Arc<dyn ModelInstance>, keys: Arc<Keys>) -> Self {
         let properties = twin.properties().into_iter().map(|one| twin.property_name(one.id));
@@ -105,7 +90,7 @@ impl Unpatched {
 
     /// The instance as one of the baseline, if it is.
     #[must_use]
-    pub fn of(instance: &dyn ModelInstance) -> Option<&Self> {
+    pub fn of(instance: &dyn ComparedInstance) -> Option<&Self> {
         instance.protocol().downcast_ref()
     }
 
@@ -262,46 +247,6 @@ impl Search for Unpatched {
     fn graph(&self, scope: &Scope<'_>) -> Result<Graph, StopReason> {
         self.get_graph(Method::Graph(scope.timing, self.steps_of(scope)), scope.limits)
     }
-
-    fn count(&self, _: Order, _: usize, _: &Limits, _: &dyn Observer) -> Counted {
-        only_in_its_program()
-    }
-
-    fn shortest(&self, _: usize, _: &Limits, _: &dyn Observer) -> Shortest {
-        only_in_its_program()
-    }
-
-    fn shortest_by_stateright(&self, _: usize, _: &Limits, _: &dyn Observer) -> Shortest {
-        only_in_its_program()
-    }
-
-    fn state_space(&self) -> Option<StateSpace> {
-        only_in_its_program()
-    }
-
-    fn labels(&self, _: usize, _: &Limits) -> Labels {
-        only_in_its_program()
-    }
-
-    fn seek(&self, _: &[&Aim], _: &Limits) -> Result<Sought, AimError> {
-        only_in_its_program()
-    }
-
-    fn shortest_path(&self, _: &Limits, _: Wanted<'_>) -> Shortest {
-        only_in_its_program()
-    }
-
-    fn differs_from(&self, _: &dyn ModelInstance, _: &Limits) -> Result<bool, StopReason> {
-        only_in_its_program()
-    }
-
-    fn spread(&self, _: &mut Worker, _: Width, _: &Live) -> Result<Explored, Stopped> {
-        only_in_its_program()
-    }
-
-    fn identity(&self) -> u64 {
-        only_in_its_program()
-    }
 }
 
 impl Sampling for Unpatched {
@@ -323,10 +268,6 @@ impl Sampling for Unpatched {
 
     fn stall(&self, path: &Indices) -> Option<Stall> {
         self.get(Method::Stall(path.clone()))
-    }
-
-    fn random_path(&self, _: u64, _: u64, _: usize) -> Indices {
-        only_in_its_program()
     }
 }
 
@@ -378,22 +319,6 @@ impl Paths for Unpatched {
         let PropertyFlags { failed, applied } = self.get(Method::FlagsAfter(self.steps(script)));
         PropertyFlags { failed: self.bits_here(failed), applied: self.bits_here(applied) }
     }
-
-    fn met_at(&self, _: &Aim, _: &Indices) -> Result<Option<usize>, MissError> {
-        only_in_its_program()
-    }
-
-    fn labels_on(&self, _: &Indices) -> Result<Vec<&'static str>, PathError> {
-        only_in_its_program()
-    }
-
-    fn named(&self, _: &Script) -> NamedScript {
-        only_in_its_program()
-    }
-
-    fn read(&self, _: &NamedScript) -> Script {
-        only_in_its_program()
-    }
 }
 
 impl Describe for Unpatched {
@@ -416,43 +341,9 @@ impl Describe for Unpatched {
     fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError> {
         self.get(Method::NextActions(path.clone()))
     }
-
-    fn mermaid(&self, _: &Indices) -> Result<String, PathError> {
-        only_in_its_program()
-    }
-
-    fn serve(&self, _: SocketAddr) {
-        only_in_its_program()
-    }
 }
 
-impl Stories for Unpatched {
-    fn next_moves(&self, _: &Indices) -> Vec<Move> {
-        only_in_its_program()
-    }
-
-    fn moves_on(&self, _: &Indices) -> Vec<Move> {
-        only_in_its_program()
-    }
-
-    fn why_not(&self, _: &Indices, _: &str, _: &[&str]) -> Option<Obstacle> {
-        only_in_its_program()
-    }
-
-    fn limit_after(&self, _: &Indices) -> Option<String> {
-        only_in_its_program()
-    }
-
-    fn left_undone(&self, _: &Indices) -> Option<Undone> {
-        only_in_its_program()
-    }
-
-    fn play(&self, _: &Plot<'_>, _: &Limits) -> Option<Played> {
-        only_in_its_program()
-    }
-}
-
-impl ModelInstance for Unpatched {
+impl ComparedInstance for Unpatched {
     fn name(&self) -> &str {
         &self.name
     }
@@ -477,24 +368,12 @@ impl ModelInstance for Unpatched {
         self.twin.walks()
     }
 
+    fn local(&self) -> Option<&dyn ModelInstance> {
+        None
+    }
+
     /// Its model has no type in this program.
     fn protocol(&self) -> &dyn Any {
         self
-    }
-
-    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>> {
-        only_in_its_program()
-    }
-
-    fn with_walks(&self, _: Walks) -> Arc<dyn ModelInstance> {
-        only_in_its_program()
-    }
-
-    fn without_conditions(&self) -> Option<Arc<dyn ModelInstance>> {
-        only_in_its_program()
-    }
-
-    fn adjusted(&self, _: &Question) -> Result<ResolvedConfig, QuestionError> {
-        only_in_its_program()
     }
 }

@@ -15,7 +15,8 @@ use super::instance::Unpatched;
 use super::kept::Kept;
 use super::process::Process;
 use super::wire::{Call, Keys, Method, Outcome, encoded};
-use crate::config::{Question, QuestionError, ResolvedConfig};
+use crate::ComparedInstance;
+use crate::config::{ComparedConfig, Question, QuestionError, ResolvedConfig};
 use crate::tables::{Cache, cached};
 
 /// An unpatched `fencepost-model`.
@@ -64,7 +65,7 @@ impl Program {
     }
 
     /// The baseline's form of one of this program's configurations.
-    pub(crate) fn configure(self: &Arc<Self>, mut config: ResolvedConfig) -> Result<ResolvedConfig, QuestionError> {
+    pub(crate) fn configure(self: &Arc<Self>, mut config: ResolvedConfig) -> Result<ComparedConfig, QuestionError> {
         let keys = cached(&self.keys, config.instance.name().to_owned(), &|| {
             let keys: Result<Keys, String> =
                 self.decoded(&self.call(config.question(), Method::Configure, &Limits::default()));
@@ -72,8 +73,9 @@ impl Program {
         })?;
         // No repair may try a rule that only the patch has.
         config.rules.retain(|rule| keys.rules.contains(&rule.name));
-        let instance = Arc::new(Unpatched::new(Arc::clone(self), config.instance, keys));
-        Ok(ResolvedConfig { instance, equivalent: None, ..config })
+        let config =
+            config.map(|twin| Arc::new(Unpatched::new(Arc::clone(self), twin, keys)) as Arc<dyn ComparedInstance>);
+        Ok(ResolvedConfig { equivalent: None, is_patched: false, ..config })
     }
 
     /// Returns the result's bytes. The baseline's work counts as this thread's, and its model's panic continues here.

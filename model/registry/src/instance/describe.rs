@@ -15,8 +15,6 @@ use super::Typed;
 pub trait Describe {
     /// Describes each step of a path in one or two lines.
     fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError>;
-    /// Returns the sequence diagram of a path as Mermaid text.
-    fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
     /// A path with the picture of each state. Returns `None` if the path does not fit.
     fn timeline(&self, path: &Indices) -> Option<Timeline>;
     /// Repeats a path's actions in the fixed variant, if the protocol has one.
@@ -25,8 +23,6 @@ pub trait Describe {
     fn repeated(&self, script: &Script) -> Timeline;
     /// The actions that can follow a path, in the explorer's words and order.
     fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError>;
-    /// Serves Stateright's explorer, and blocks while it runs.
-    fn serve(&self, address: SocketAddr);
 }
 
 impl<P: Catalogue> Describe for Typed<P> {
@@ -37,11 +33,6 @@ impl<P: Catalogue> Describe for Typed<P> {
             Some(world.protocol.describe_step(before, action.as_ref()?, &pair[1].0))
         });
         Ok(steps.collect())
-    }
-
-    fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
-        let (world, states) = self.walked(path)?;
-        Ok(diagram::mermaid(&world.protocol, &states))
     }
 
     fn timeline(&self, path: &Indices) -> Option<Timeline> {
@@ -60,6 +51,21 @@ impl<P: Catalogue> Describe for Typed<P> {
         let (world, mut actions) = (self.world(), Vec::new());
         world.actions(&(self.1.compiled.walk)(&world, path)?[path.steps()].0, &mut actions);
         Ok(actions.iter().map(|action| world.format_action(action)).collect())
+    }
+}
+
+/// The views that only the program with the model can give.
+pub trait Views {
+    /// Returns the sequence diagram of a path as Mermaid text.
+    fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
+    /// Serves Stateright's explorer, and blocks while it runs.
+    fn serve(&self, address: SocketAddr);
+}
+
+impl<P: Catalogue> Views for Typed<P> {
+    fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
+        let (world, states) = self.walked(path)?;
+        Ok(diagram::mermaid(&world.protocol, &states))
     }
 
     fn serve(&self, address: SocketAddr) {

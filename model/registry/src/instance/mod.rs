@@ -10,10 +10,10 @@ mod typed;
 mod variation;
 
 pub use self::claims::{Claims, Property};
-pub use self::describe::Describe;
-pub use self::paths::Paths;
-pub use self::sampling::Sampling;
-pub use self::search::{Found, Lean, Query, Search, Until};
+pub use self::describe::{Describe, Views};
+pub use self::paths::{Labelled, Paths};
+pub use self::sampling::{Sampling, Simulation};
+pub use self::search::{Found, Lean, Query, Search, Surveys, Until};
 pub use self::stories::Stories;
 pub(crate) use self::typed::Typed;
 
@@ -26,12 +26,13 @@ use crate::UnknownName;
 use crate::config::{Question, QuestionError, ResolvedConfig};
 use crate::traces::Exporter;
 
-/// A configuration of any protocol, with the protocol's type hidden. The commands reach a model only through this trait.
+/// A configuration of any protocol, as far as a comparison needs it. The baseline of a patch has only this, because another
+/// program runs it.
 ///
 /// It has the configuration's identity, and each of its supertraits serves one kind of work. A path is the `Indices` of its
 /// actions in one configuration. A `Script` holds the actions themselves, and so can be repeated in another configuration of
 /// the same model. A property is given by its index in [`Claims::properties`].
-pub trait ModelInstance: Claims + Search + Sampling + Paths + Stories + Describe + Send + Sync {
+pub trait ComparedInstance: Claims + Search + Sampling + Paths + Describe + Send + Sync {
     /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     fn name(&self) -> &str;
     /// The question that the name was printed from. It has only the bounds and the rules that differ from its base.
@@ -45,22 +46,13 @@ pub trait ModelInstance: Claims + Search + Sampling + Paths + Stories + Describe
     fn reason(&self) -> &'static str;
     /// Returns the random walks that replace an exhaustive search, if any.
     fn walks(&self) -> Option<Walks>;
-    /// The exporter of a user's protocol. Those of the built-in models are in `fencepost-model`.
-    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>>;
-    /// Returns a copy of this configuration that is checked by these walks, or by a search if their number is 0.
-    fn with_walks(&self, walks: Walks) -> Arc<dyn ModelInstance>;
-    /// The same configuration with every property claimed in every state. `None` if the model keeps
-    /// its conditions.
-    fn without_conditions(&self) -> Option<Arc<dyn ModelInstance>>;
+    /// The same configuration with all its abilities, unless a baseline's program runs it.
+    fn local(&self) -> Option<&dyn ModelInstance>;
     /// The model with its rules and bounds.
     fn protocol(&self) -> &dyn Any;
-    /// Changes the bounds of a protocol from another crate.
-    fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError>;
-}
 
-impl dyn ModelInstance + '_ {
     /// The index of the property with this id or name. Letter case matters only between ids that differ in nothing else.
-    pub fn find_property(&self, text: &str) -> Result<usize, UnknownName> {
+    fn find_property(&self, text: &str) -> Result<usize, UnknownName> {
         let known: Vec<_> =
             self.properties().iter().map(|property| [property.id, self.property_name(property.id)]).collect();
         let exact = known.iter().position(|names| names.contains(&text));
@@ -70,11 +62,24 @@ impl dyn ModelInstance + '_ {
     }
 
     /// A property as people read it: `no-acked-record-lost (P1d)`.
-    pub fn property_title(&self, id: &str) -> String {
+    fn property_title(&self, id: &str) -> String {
         let property = self.properties().into_iter().find(|property| property.id == id);
         match property.map(|property| self.property_name(property.id)) {
             Some(name) if name != id => format!("{name} ({id})"),
             _ => id.to_owned(),
         }
     }
+}
+
+/// A configuration that this program runs, with the protocol's type hidden. The commands reach a model only through this trait.
+pub trait ModelInstance: ComparedInstance + Surveys + Simulation + Labelled + Views + Stories {
+    /// The exporter of a user's protocol. Those of the built-in models are in `fencepost-model`.
+    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>>;
+    /// Returns a copy of this configuration that is checked by these walks, or by a search if their number is 0.
+    fn with_walks(&self, walks: Walks) -> Arc<dyn ModelInstance>;
+    /// The same configuration with every property claimed in every state. `None` if the model keeps
+    /// its conditions.
+    fn without_conditions(&self) -> Option<Arc<dyn ModelInstance>>;
+    /// Changes the bounds of a protocol from another crate.
+    fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError>;
 }

@@ -17,11 +17,6 @@ use super::{Property, Typed, variation};
 pub trait Paths {
     /// Returns the properties that the last state of a path violates.
     fn violated(&self, path: &Indices) -> Result<Vec<Property>, PathError>;
-    /// Returns the number of steps after which `path` first reaches the violation or step `aim`, or `None` if it never
-    /// does.
-    fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError>;
-    /// Returns the names of the labels of all steps of a path.
-    fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError>;
     /// The names of the events in the initial state of a path, and then in each step up to the property's verdict.
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>>;
     /// The actions of a stored path, which may not fit an edited model.
@@ -38,10 +33,6 @@ pub trait Paths {
     fn varied(&self, script: &Script, property: usize, limits: &Limits) -> Option<Indices>;
     /// The path of those actions of a script that exist here, and then of the steps that bring the system to rest.
     fn settled(&self, script: &Script) -> Indices;
-    /// The script in the form that another program reads.
-    fn named(&self, script: &Script) -> NamedScript;
-    /// The script that another program has named.
-    fn read(&self, named: &NamedScript) -> Script;
     /// See `Script::shortened`.
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// The violations, preconditions and left conditions in the state to which a script leads.
@@ -53,16 +44,6 @@ impl<P: Catalogue> Paths for Typed<P> {
         let (world, states) = self.walked(path)?;
         let last = states.last().map(|(state, _)| state);
         Ok(last.map_or_else(Vec::new, |state| world.violations(state).map(Property::of).collect()))
-    }
-
-    fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
-        goals::met_at(&self.0.protocol, aim, path)
-    }
-
-    fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError> {
-        let names = self.0.protocol.label_names();
-        let labels = goals::labels_on(&self.0.protocol, path)?;
-        Ok(labels.into_iter().filter_map(|label| names.get(usize::from(label)).copied()).collect())
     }
 
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {
@@ -105,14 +86,6 @@ impl<P: Catalogue> Paths for Typed<P> {
         indices(&world, repetition.walk)
     }
 
-    fn named(&self, script: &Script) -> NamedScript {
-        NamedScript::of(script, &self.0.protocol)
-    }
-
-    fn read(&self, named: &NamedScript) -> Script {
-        named.read(&self.world())
-    }
-
     fn shortened(&self, script: &Script, property: usize) -> Script {
         within(&self.0.name, || (self.1.compiled.shortened)(script, &self.world(), property))
     }
@@ -121,6 +94,39 @@ impl<P: Catalogue> Paths for Typed<P> {
         let world = self.world();
         let states = self.aligned(&world, script);
         PropertyFlags { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
+    }
+}
+
+/// The labels of paths, and the names with which two programs exchange scripts.
+pub trait Labelled {
+    /// Returns the number of steps after which `path` first reaches the violation or step `aim`, or `None` if it never
+    /// does.
+    fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError>;
+    /// Returns the names of the labels of all steps of a path.
+    fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError>;
+    /// The script in the form that another program reads.
+    fn named(&self, script: &Script) -> NamedScript;
+    /// The script that another program has named.
+    fn read(&self, named: &NamedScript) -> Script;
+}
+
+impl<P: Catalogue> Labelled for Typed<P> {
+    fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
+        goals::met_at(&self.0.protocol, aim, path)
+    }
+
+    fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError> {
+        let names = self.0.protocol.label_names();
+        let labels = goals::labels_on(&self.0.protocol, path)?;
+        Ok(labels.into_iter().filter_map(|label| names.get(usize::from(label)).copied()).collect())
+    }
+
+    fn named(&self, script: &Script) -> NamedScript {
+        NamedScript::of(script, &self.0.protocol)
+    }
+
+    fn read(&self, named: &NamedScript) -> Script {
+        named.read(&self.world())
     }
 }
 

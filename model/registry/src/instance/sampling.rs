@@ -14,8 +14,6 @@ use super::Typed;
 pub trait Sampling {
     /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`PropertyFlags::applied`] to look for.
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
-    /// See `simulate::random_path`.
-    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
     /// Takes weighted walks, and starts fair runs from their states.
     fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs;
     /// The fair run after a path, if it does not meet a goal.
@@ -30,10 +28,6 @@ impl<P: Catalogue> Sampling for Typed<P> {
         })
     }
 
-    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
-        (self.1.compiled.random_path)(&self.0.protocol, seed, number, depth)
-    }
-
     fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs {
         let (world, start) = (self.world(), (&Indices(vec![0]), Choice::Weighted));
         within(&self.0.name, || {
@@ -45,5 +39,17 @@ impl<P: Catalogue> Sampling for Typed<P> {
     fn stall(&self, path: &Indices) -> Option<Stall> {
         let world = self.world();
         fair::describe(&world, &(self.1.compiled.walk)(&world, path).ok()?[path.steps()].0)
+    }
+}
+
+/// The paths of `simulate`.
+pub trait Simulation {
+    /// See `simulate::random_path`.
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
+}
+
+impl<P: Catalogue> Simulation for Typed<P> {
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
+        (self.1.compiled.random_path)(&self.0.protocol, seed, number, depth)
     }
 }

@@ -10,7 +10,7 @@ use fencepost_engine::state_space::StateSpace;
 use fencepost_engine::world::World;
 use stateright::Property as Always;
 
-use super::ModelInstance;
+use super::{ComparedInstance, ModelInstance};
 use crate::changes::{about, apply_bounds, apply_rules, changed_bounds};
 use crate::config::{Question, QuestionError, ResolvedConfig};
 use crate::registration::Registration;
@@ -54,7 +54,7 @@ impl<P: Catalogue> Typed<P> {
     }
 }
 
-impl<P: Catalogue> ModelInstance for Typed<P> {
+impl<P: Catalogue> ComparedInstance for Typed<P> {
     fn name(&self) -> &str {
         &self.0.name
     }
@@ -79,6 +79,20 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
         self.0.walks
     }
 
+    fn local(&self) -> Option<&dyn ModelInstance> {
+        Some(self)
+    }
+
+    fn protocol(&self) -> &dyn Any {
+        &self.0.protocol
+    }
+}
+
+impl<P: Catalogue> ModelInstance for Typed<P> {
+    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>> {
+        self.1.exporter.map(|exporter| exporter(self))
+    }
+
     fn with_walks(&self, walks: Walks) -> Arc<dyn ModelInstance> {
         let configuration = Configuration { walks: (walks.number > 0).then_some(walks), ..self.0.clone() };
         self.changed(configuration, Question { walks: Some(walks), ..self.2.clone() })
@@ -91,14 +105,6 @@ impl<P: Catalogue> ModelInstance for Typed<P> {
         }
         let question = Question { unconditional: true, ..self.2.clone() };
         Some(self.changed(Configuration { protocol, ..self.0.clone() }, question))
-    }
-
-    fn own_exporter(&self) -> Option<Box<dyn Exporter + '_>> {
-        self.1.exporter.map(|exporter| exporter(self))
-    }
-
-    fn protocol(&self) -> &dyn Any {
-        &self.0.protocol
     }
 
     fn adjusted(&self, question: &Question) -> Result<ResolvedConfig, QuestionError> {

@@ -1,6 +1,6 @@
 //! The bounds from which the comparison of equal events starts, adapted to the user's size and settings.
 
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 use indexmap::IndexSet;
 
 use crate::hunt::Entry;
@@ -34,13 +34,13 @@ impl PinnedDesign<'_> {
         self.in_own_size(&entry.case.config).iter().map(|(_, config)| self.start_of(config)).collect()
     }
 
-    fn start_of(&self, config: &ResolvedConfig) -> Start {
+    fn start_of(&self, config: &ComparedConfig) -> Start {
         Start { bounds: Change::between(&self.general, config), is_scout: false }
     }
 
     /// The bounds in the user's size, after their scout if that is another size.
     fn starts(&self, bounds: &Change) -> Vec<Start> {
-        let Ok(small) = self.diagnoser.registry.configure(&self.unsized_question(bounds.clone())) else {
+        let Ok(small) = self.diagnoser.registry.compared(&self.unsized_question(bounds.clone())) else {
             // Only the user's size can make these bounds valid.
             return vec![Start { bounds: bounds.clone(), is_scout: false }];
         };
@@ -51,7 +51,7 @@ impl PinnedDesign<'_> {
 
     /// The design in the bounds of `small`, raised as far as the pins need. Further replicas start both idle and running,
     /// because "every replica is down" and "two replicas are down" each have their own harms.
-    pub(super) fn in_own_size(&self, small: &ResolvedConfig) -> Vec<(Question, ResolvedConfig)> {
+    pub(super) fn in_own_size(&self, small: &ComparedConfig) -> Vec<(Question, ComparedConfig)> {
         self.bounds_of(&Change::between(&self.general, small), small)
     }
 

@@ -108,7 +108,7 @@ impl Reviewer<'_> {
 
     /// True if another design has the harm after the same events.
     fn has_harm(&self, sides: &Sides, design: &Question, harmful: &Harmful) -> Option<bool> {
-        let other = Sides { changed: self.pair.design.diagnoser.registry.configure(design).ok()?, ..sides.clone() };
+        let other = Sides { changed: self.pair.design.diagnoser.registry.compared(design).ok()?, ..sides.clone() };
         let script = sides.changed.instance.script(&harmful.path);
         let timing = if let Avoided::AfterTheEvents(timing) = harmful.avoided { timing } else { Timing::Any };
         let outcome = other.compared(timing, Some(&script), &self.pair.design.diagnoser.limits).ok()?;

@@ -30,7 +30,7 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::protocol::Walks;
 use fencepost_engine::{assertion, effort};
-use fencepost_registry::config::ResolvedConfig;
+use fencepost_registry::config::ComparedConfig;
 use serde::Serialize;
 
 use self::bounds::Start;
@@ -224,7 +224,7 @@ impl Run<'_> {
 
     /// Compares the designs on the events of one path of `config`, or else on all its events, in the user's size. Returns
     /// true if that has finished.
-    fn follow(&mut self, config: &ResolvedConfig, path: Option<&Indices>) -> bool {
+    fn follow(&mut self, config: &ComparedConfig, path: Option<&Indices>) -> bool {
         let states = if path.is_some() { ALONG_STATES } else { MOST_STATES };
         let limits = Limits { states: Some(states), ..self.limits.clone() };
         let script = path.map(|path| config.instance.script(path));

@@ -2,14 +2,14 @@
 
 use fencepost_bugs::Cost;
 use fencepost_engine::path::Indices;
-use fencepost_registry::config::{Question, ResolvedConfig};
+use fencepost_registry::config::{ComparedConfig, Question};
 
 use crate::hunt::design::PinnedDesign;
 
 /// Where a rule does its harm.
 pub(super) struct Witness {
     /// The latest release with that rule, within the harm's bounds.
-    pub(super) config: ResolvedConfig,
+    pub(super) config: ComparedConfig,
     /// `None` if only a comparison of all events shows the harm.
     pub(super) path: Option<Indices>,
 }
@@ -29,7 +29,7 @@ pub(super) fn witnesses(design: &PinnedDesign<'_>) -> Vec<Witness> {
         let name = format!("{}/latest/{bounds}:rule.{}", cost.model, cost.rule);
         let question = Question::parse(&name).expect("a built-in name is valid");
         // A patch can have removed the rule, or changed what the indices mean.
-        let Ok(config) = design.diagnoser.registry.configure(&question) else { continue };
+        let Ok(config) = design.diagnoser.registry.compared(&question) else { continue };
         let path = path_in(&name).filter(|path| config.instance.stored_script(path).is_ok());
         if path.is_some() || is_own(cost) {
             all.push(Witness { config, path });

@@ -34,7 +34,9 @@ fn design(run: &Run) -> Vec<String> {
 fn kind(run: &Run) -> &'static str {
     match &design(run)[..] {
         [only] if KafkaRelease::named(only).is_some_and(|release| release.to_string() == *only) => "release",
-        _ if run.job.config.as_ref().is_some_and(|config| !rejected_in(config).is_empty()) => "rejected design",
+        _ if run.job.config.as_ref().is_some_and(|config| !rejected_in(&config.compared()).is_empty()) => {
+            "rejected design"
+        }
         _ => "design",
     }
 }
@@ -105,7 +107,7 @@ pub(super) fn table(runs: &[&Run]) -> String {
 
 /// A question with a rule, beside its baseline.
 pub(super) fn against(baseline: &Run, run: &Run) -> String {
-    let name = design_in_words(baseline.job.config.as_ref().expect("it has keys"));
+    let name = design_in_words(baseline.instance.as_ref());
     format!("  {}\n{}", totals_against(baseline, run, &name), grid::table(&rows_against(baseline, run, &name)))
 }
 

@@ -108,7 +108,7 @@ impl QuestionResult {
         let column = summary.column_of(run);
         let baseline_name = match baseline.and_then(|baseline| summary.column_of(baseline)) {
             Some(name) if column.is_some() => Some(format!("the column \"{name}\"")),
-            _ => run.job.baseline.as_ref().map(design_in_words),
+            _ => run.job.baseline.as_ref().map(|baseline| design_in_words(baseline.instance.as_ref())),
         };
         conclusion
             .extend(baseline.zip(baseline_name.as_ref()).map(|(baseline, name)| totals_against(baseline, run, name)));
@@ -141,7 +141,11 @@ impl QuestionResult {
         let table = compared.map_or_default(|(baseline, name)| rows_against(baseline, run, name));
         let mut change = Vec::new();
         if let (Some(design), Some(baseline)) = (&run.job.config, &run.job.baseline) {
-            change = change_in_words(run.own().map_or(design.question(), |own| &own.given), design, baseline);
+            change = change_in_words(
+                run.own().map_or(design.question(), |own| &own.given),
+                &design.compared(),
+                &baseline.compared(),
+            );
         }
         let [covered, not_covered] = answer.coverage();
         let calm = run.story_report.as_ref().map(|story| &story.runs[0]);

@@ -43,7 +43,7 @@ pub(super) fn text(comparison: &Comparison, outcome: &CheckResult) -> String {
         }
         out.extend(proposal.reason().map(|reason| hanging("      ", &reason)));
         // A design can build on an earlier one, which has a row of its own.
-        let (_, flaw) = rejected_in(config).pop().expect("a rejected design has an explanation");
+        let (_, flaw) = rejected_in(&config.compared()).pop().expect("a rejected design has an explanation");
         out += &hanging("      ", &format!("Our analysis: {flaw}"));
         if first.is_none() && shown.is_some_and(|id| run.effects.adds(id)) {
             first = Some(format!("{name}{}", flags(changes.as_ref())));

@@ -1,6 +1,6 @@
 //! Lists what a run did not establish.
 
-use fencepost_registry::ModelInstance;
+use fencepost_registry::ComparedInstance;
 
 use crate::check::scope::{Unchecked, Unviolated};
 use crate::render::text::{paragraph, wrapped};
@@ -20,17 +20,21 @@ pub(crate) fn faults(rest: &Unviolated) -> String {
         + &list("Did not occur", possible.into_iter().map(str::to_owned))
 }
 
-pub(crate) fn names(instance: &dyn ModelInstance, title: &str, ids: impl IntoIterator<Item = &'static str>) -> String {
+pub(crate) fn names(
+    instance: &dyn ComparedInstance,
+    title: &str,
+    ids: impl IntoIterator<Item = &'static str>,
+) -> String {
     list(title, ids.into_iter().map(|id| instance.property_name(id).to_owned()))
 }
 
 /// The properties that were not exercised, and those that were switched off in some states.
-pub(crate) fn gaps(instance: &dyn ModelInstance, rest: &Unviolated) -> String {
+pub(crate) fn gaps(instance: &dyn ComparedInstance, rest: &Unviolated) -> String {
     names(instance, "Not exercised", rest.not_exercised.iter().copied()) + &unchecked(instance, rest)
 }
 
 /// The properties that were switched off in some states.
-pub(super) fn unchecked(instance: &dyn ModelInstance, rest: &Unviolated) -> String {
+pub(super) fn unchecked(instance: &dyn ComparedInstance, rest: &Unviolated) -> String {
     let mut out = String::new();
     for left in &rest.unchecked {
         out += &names(instance, &format!("Not checked {}", left.when), left.properties.iter().copied());
@@ -47,7 +51,7 @@ pub(crate) fn warnings(warnings: &[String]) -> String {
 }
 
 /// Everything that a run of a user's question leaves open.
-pub(crate) fn open_points(instance: &dyn ModelInstance, rest: &Unviolated) -> String {
+pub(crate) fn open_points(instance: &dyn ComparedInstance, rest: &Unviolated) -> String {
     faults(rest) + &gaps(instance, rest) + &warnings(&rest.warnings(&|_| true))
 }
 

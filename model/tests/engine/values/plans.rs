@@ -59,7 +59,7 @@ fn a_pin_raises_the_smallest_size_only_as_far_as_it_must() {
         let base = format!("{protocol}/fixed/general");
         let build = |bounds| registry.configure(&Question { base: base.clone(), bounds, ..Question::default() });
         let is_valid = |size: &Change| build([&size.0[..], &pins].concat()).is_ok();
-        let plan = Plan::new(&build(Vec::new()).expect("valid"), &pins, &is_valid);
+        let plan = Plan::new(&build(Vec::new()).expect("valid").into(), &pins, &is_valid);
         assert_eq!(plan.sizes[0].text(), expected, "{protocol} with {pins:?}");
     }
 }

@@ -45,7 +45,7 @@ fn a_stored_counterexample_still_fails_in_larger_bounds() {
                 ..stored.origin.clone()
             };
             let Ok(large) = registry.configure(&with(&[])) else { continue };
-            let questions = [with(&idle(&stored.config, &large).unwrap_or_default().0), with(&[])];
+            let questions = [with(&idle(&stored.config, &large.compared()).unwrap_or_default().0), with(&[])];
             tried += 1;
             if !questions.iter().any(|question| stored.case(&diagnoser, question.clone()).is_some())
                 && !questions.iter().any(|question| enlarged(&diagnoser, &small, question).is_some())
@@ -95,7 +95,7 @@ fn the_model_takes_exactly_the_steps_of_each_boundary_and_violates_nothing() {
         let Boundary { about, configuration, property, steps, .. } = &boundary;
         let config = registry.configure(&Question::parse(configuration).expect("a name")).expect("valid");
         let property = config.instance.find_property(property).expect("a property");
-        let path = boundary.path(&config).filter(|path| path.steps() == steps.len());
+        let path = boundary.path(&config.compared()).filter(|path| path.steps() == steps.len());
         let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/data/hunt/README.md"));
         let model = &config.instance;
         assert_eq!(model.follow(&model.script(&path), property), None, "{about}");
