@@ -28,9 +28,11 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_contains(&report, "Note: committed offset 5 without its leader epoch");
     assert_contains(&report, "consumer/s20/same-leader-returns: records skipped silently (offsets 3, 4)");
     assert_contains(&report, "Note: sent Fetch without a leader epoch");
-    assert_eq!(report.matches("\nFAIL consumer/").count(), 8, "plays with one cause are shown once: {report}");
+    // It has no reset policy, and the twelve stories start without a committed offset.
+    assert_contains(&report, "Fetch (offset -1) to A -> OFFSET_OUT_OF_RANGE");
+    assert_eq!(report.matches("\nFAIL consumer/").count(), 9, "plays with one cause are shown once: {report}");
     assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
-    assert_contains(&report, "14 passed, 30 failed, 1 known, 7 skipped");
+    assert_contains(&report, "14 passed, 42 failed, 1 known, 7 skipped");
 }
 
 /// The command line of a consumer in `clients/wrong/gaps.py`.
