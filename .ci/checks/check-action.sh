@@ -23,11 +23,11 @@ grep -q "$late_commit" summary.md
 grep -q 'Model check' summary.md
 grep -rq no-zombie-commit out/gallery
 # Only a failure is saved and marked.
-[ ! -e "out/hunt-1/$late_commit.yaml" ] && ! grep -q '^::error' log || exit 1
+! compgen -G "out/hunt-1/$late_commit*" && ! grep -q '^::error' log || exit 1
 
 INPUT_HUNTS="fencing/kafka-4.4 --until $late_commit --fail-on any --json own.json" expect 1
 grep -rq no-zombie-commit own.json out/gallery/index.html
-cp "out/hunt-1/$late_commit.yaml" 'my questions'
+cp "out/hunt-1/$late_commit"-*.yaml "my questions/$late_commit.yaml"
 INPUT_QUESTIONS="'my questions'" expect 1
 grep -q '<failure' out/check.xml
 grep -q "^::error .*file=my questions/$late_commit.yaml::no-zombie-commit" log

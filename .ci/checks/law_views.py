@@ -1,7 +1,7 @@
 """The law `views`: the terminal, the pages and the explorer say the same.
 
 paths    A path has one verdict, one caveat and one faulty step in `show`, on its page and in the explorer.
-reviews  A review's index has the rows and the counts of the terminal, and each page has the verdict of its `show` command.
+reviews  A review's index has the terminal's rows and counts, and each page has the verdict of its `show` command.
 """
 
 import html

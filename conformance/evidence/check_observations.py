@@ -16,7 +16,7 @@ from survey_demos import subjects
 
 DRIVERS = ROOT / "conformance/drivers"
 # A gate computes these files again, so they need no versions.
-DERIVED = {"claims.json", "presence.json"}
+DERIVED = {"claims.json", "identifiers.json", "presence.json"}
 OBSERVED = {"brokers.json", "clients.json", "demos.json", "hunts.yaml", "patches.json", "rebalances.json"}
 OBSERVED |= {"releases.json", VERSIONS.name}
 

@@ -28,7 +28,7 @@ BLOCK = re.compile(r"^```([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
 EXIT_CODE = re.compile(r"^\[exit code (-?\d+)\]\n\Z", re.MULTILINE)
 # Parallel runs finish in any order, so the pages leave out these lines.
-PROGRESS = re.compile(r"\[\d+ (of \d+ configurations?|s)\] |\d+ s: \d+ configurations exhausted, ")
+PROGRESS = re.compile(r"\[\d+ (of \d+ configurations?|s)\] |\d+ s: (\d+ configurations exhausted, |comparing)")
 
 
 class Session:

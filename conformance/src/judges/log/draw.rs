@@ -9,11 +9,11 @@ use fencepost_fixtures::compaction::CleanupPolicy::{Compact, Delete};
 use fencepost_fixtures::compaction::{CleanupPolicy, Isolation, TimestampType, TransactionResult};
 use fencepost_fixtures::names::{NAME_LIMIT, ProducerName, RecordName};
 
-use super::contract::Contract;
 use super::history::{Batch, Change, Numbering, RETENTION_MS, Record, Setup, Step};
-use super::play::Play;
 use crate::judges::History;
 use crate::judges::swarm::{Occurs, Random, Swarm};
+use crate::replay::replayer::own_cleaner::contract::Contract;
+use crate::replay::replayer::own_cleaner::play::Play;
 use crate::targets::Feature;
 
 const HISTORIES_PER_SEED: u8 = 10;

@@ -7,9 +7,7 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::compaction::TimestampType;
 
 use super::draw::{self, Draw};
-use super::harm_of;
 use super::history::{Batch, Record, Setup, Step};
-use super::play::{Play, reset, without_steps};
 use crate::assessment::kips::Criterion;
 use crate::assessment::promises::{Breach, BugTest, Judged, Promise};
 use crate::assessment::situations::TOMBSTONE_LIFETIME;
@@ -18,6 +16,8 @@ use crate::judges::shrink::simplify;
 use crate::judges::{End, Example, History, Judge, Named, Observed, Obstacle, Stage, Venue, file, numbered};
 use crate::replay::cause::Promise as Owed;
 use crate::replay::reason::Reason;
+use crate::replay::replayer::own_cleaner::harm_of;
+use crate::replay::replayer::own_cleaner::play::{Play, reset, without_steps};
 use crate::replay::replayer::{End as Stop, Run};
 use crate::replay::result::TraceResult;
 use crate::replay::verdict::Failure;

@@ -1,39 +1,13 @@
-//! Judges a compacted log by its contract, whatever its cleaner does (docs/reference/promises.md).
-//!
-//! The inputs come from a history or from a trace. The contract gives the right responses to each, and judges the reads
-//! that the play adds between them.
+//! Judges a compacted log by histories (docs/reference/promises.md). `replay::replayer::own_cleaner` has the log's contract,
+//! because traces need it too.
 //!
 //! | Subject | File |
 //! |---|---|
-//! | what the log owes its clients | `contract` |
-//! | sending an operation, and judging its response | `play` |
-//! | telling a removed record from one that a read omits | `missing` |
-//! | the consumer's position | `reach` |
-//! | cleaning until everything that may go must be gone | `ending` |
-//! | a trace, which also has Kafka's responses | `trace` |
 //! | the steps of a history, and their operations | `history`, `steps` |
 //! | the random histories | `draw` |
 //! | the promises | `judge` |
 
-mod contract;
-#[cfg(feature = "cli")]
 mod draw;
-mod ending;
-#[cfg(feature = "cli")]
 mod history;
-#[cfg(feature = "cli")]
 pub(crate) mod judge;
-mod missing;
-mod play;
-mod reach;
-#[cfg(feature = "cli")]
 mod steps;
-mod trace;
-
-pub(crate) use self::trace::replay_with_own_cleaner;
-use crate::replay::cause::Promise;
-
-/// The harm of a wrong response that breaks this promise, or none. Expectation lists store this text.
-pub(crate) fn harm_of(promise: Option<Promise>) -> &'static str {
-    promise.map_or("a response or a state is wrong", Promise::breach)
-}

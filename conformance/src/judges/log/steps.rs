@@ -4,12 +4,12 @@ use fencepost_fixtures::compaction::{
     Alter, Append, Crash, EndTransaction, Isolation, LookUp, NewRecord, NoFields, Operation, Read,
 };
 
-use super::contract::producers::Header;
-use super::ending::{LATEST_MS, filler};
 use super::history::{Batch, Numbering, Record, Step, signed_ms};
-use super::play::Play;
 use crate::judges::Obstacle;
 use crate::replay::replayer::End;
+use crate::replay::replayer::own_cleaner::contract::producers::Header;
+use crate::replay::replayer::own_cleaner::ending::{LATEST_MS, filler};
+use crate::replay::replayer::own_cleaner::play::Play;
 
 /// The most records in one batch of `append_keys`.
 const KEYS_PER_BATCH: usize = 35;

@@ -13,10 +13,10 @@ use crate::targets::Place;
 const TOMBSTONES_SHOWN: usize = 5;
 
 /// A wrong response to a read.
-pub(in super::super) struct WrongRead {
-    pub(in super::super) breach: Owed,
+pub(crate) struct WrongRead {
+    pub(crate) breach: Owed,
     /// The offset of the record that the response lacks, although it must stay in the log.
-    pub(in super::super) missing: Option<i64>,
+    pub(crate) missing: Option<i64>,
 }
 
 impl From<Owed> for WrongRead {
@@ -27,7 +27,7 @@ impl From<Owed> for WrongRead {
 
 impl Contract {
     /// The offset up to which a consumer must get, and the one that it must not pass.
-    pub(in super::super) fn limits(&self, isolation: Isolation) -> (i64, i64) {
+    pub(crate) fn limits(&self, isolation: Isolation) -> (i64, i64) {
         match isolation {
             Isolation::ReadUncommitted => (self.high_watermark, self.high_watermark),
             Isolation::ReadCommitted => {
@@ -37,12 +37,7 @@ impl Contract {
     }
 
     /// Judges the records of a read, and returns everything that is wrong. A read of single batches has ended at `next`.
-    pub(in super::super) fn check_read(
-        &mut self,
-        read: &Read,
-        records: &[LogRecord],
-        next: Option<i64>,
-    ) -> Vec<WrongRead> {
+    pub(crate) fn check_read(&mut self, read: &Read, records: &[LogRecord], next: Option<i64>) -> Vec<WrongRead> {
         let mut wrongs = Vec::new();
         let (reach, limit) = self.limits(read.isolation);
         let is_hidden = |entry: &Entry| {
@@ -98,13 +93,13 @@ impl Contract {
     }
 
     /// The log has removed this record, although it had to stay. Later reads are not blamed for that again.
-    pub(in super::super) fn note_removal(&mut self, offset: i64) {
+    pub(crate) fn note_removal(&mut self, offset: i64) {
         let entry = self.entries.iter_mut().find(|entry| entry.offset() == offset).expect("a record that was written");
         (entry.is_gone, entry.may_be_gone) = (true, true);
     }
 
     /// The clock, and the time from which the retention of each remaining tombstone can count.
-    pub(in super::super) fn describe_times(&self, at: Place) -> String {
+    pub(crate) fn describe_times(&self, at: Place) -> String {
         let mut text =
             format!("at {at}, the time is {} ms, and delete.retention.ms is {}", self.now_ms, self.retention_ms);
         let tombstones = self.entries.iter().filter(|entry| entry.is_tombstone() && !entry.is_gone);
@@ -135,12 +130,7 @@ impl Contract {
     }
 
     /// A lookup by time must pass no readable record from that time on, and must return a record's own timestamp.
-    pub(in super::super) fn check_look_up(
-        &mut self,
-        time_ms: i64,
-        isolation: Isolation,
-        found: &Answer,
-    ) -> Result<(), Owed> {
+    pub(crate) fn check_look_up(&mut self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Owed> {
         self.tested.insert(Promise::TimestampsKept);
         let (reach, limit) = self.limits(isolation);
         if let Some(at) = found.first.filter(|at| *at < self.start || self.batch_start(*at) >= limit) {
@@ -162,7 +152,7 @@ impl Contract {
     }
 
     /// The record with the largest timestamp may be unreadable, a marker or in an emptied batch. Kafka then finds none.
-    pub(in super::super) fn check_max_timestamp(&mut self, isolation: Isolation, found: &Answer) -> Result<(), Owed> {
+    pub(crate) fn check_max_timestamp(&mut self, isolation: Isolation, found: &Answer) -> Result<(), Owed> {
         let reach = self.limits(isolation).0;
         let readable = self.entries.iter().filter(|entry| self.must_be_found(entry, isolation, reach));
         let largest_ms = readable.map(|entry| entry.timestamp_ms).max();

@@ -10,7 +10,7 @@ use crate::targets::Answered;
 impl Contract {
     /// Every right response, and Kafka's usual one last. It is `Nothing` for a read or a lookup that must succeed, whose
     /// result the rules of `reads` judge.
-    pub(in super::super) fn right_responses(&self, operation: &Operation) -> Vec<Answered<Compaction>> {
+    pub(crate) fn right_responses(&self, operation: &Operation) -> Vec<Answered<Compaction>> {
         let error = match operation {
             Operation::Append(append) => return self.responses_to_batch(append),
             Operation::EndTransaction(_) => return self.appended(1),
@@ -23,7 +23,7 @@ impl Contract {
     }
 
     /// The responses of a log that has appended a batch with so many records.
-    pub(in super::super) fn appended(&self, count: usize) -> Vec<Answered<Compaction>> {
+    pub(crate) fn appended(&self, count: usize) -> Vec<Answered<Compaction>> {
         (self.lowest_end..=self.end).map(|first| offsets(first, count)).collect()
     }
 

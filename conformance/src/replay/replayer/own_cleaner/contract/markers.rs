@@ -21,12 +21,12 @@ impl Marker {
 
 impl Contract {
     /// The records of a read that are no markers.
-    pub(in super::super) fn without_markers(&self, records: &[LogRecord]) -> Vec<LogRecord> {
+    pub(crate) fn without_markers(&self, records: &[LogRecord]) -> Vec<LogRecord> {
         records.iter().filter(|record| !self.markers.iter().any(|marker| marker.is_shown_by(record))).cloned().collect()
     }
 
     /// Judges the markers among the log's batches.
-    pub(in super::super) fn check_markers_in_state(&mut self, log: &[Batch]) -> Vec<Owed> {
+    pub(crate) fn check_markers_in_state(&mut self, log: &[Batch]) -> Vec<Owed> {
         let data = log.iter().filter(|it| it.transactional && it.records.iter().any(|record| record.0 >= self.start));
         let needed: Vec<_> =
             data.filter_map(|it| Some(self.marker_after(it.first, it.producer.as_ref())?.offset)).collect();
@@ -36,7 +36,7 @@ impl Contract {
     }
 
     /// Judges the markers in a `read_uncommitted` read of the whole log, whose other records have been judged.
-    pub(in super::super) fn check_markers_in_read(&mut self, records: &[LogRecord]) -> Vec<Owed> {
+    pub(crate) fn check_markers_in_read(&mut self, records: &[LogRecord]) -> Vec<Owed> {
         let data = self.entries.iter().filter(|it| it.is_transactional && !it.is_gone && it.offset() >= self.start);
         let needed: Vec<_> =
             data.filter_map(|it| Some(self.marker_after(it.offset(), it.producer.as_ref())?.offset)).collect();

@@ -13,7 +13,7 @@
 
 mod cuts;
 mod markers;
-pub(super) mod producers;
+pub(crate) mod producers;
 mod reads;
 mod responses;
 mod retention;
@@ -27,14 +27,14 @@ use fencepost_fixtures::compaction::{
 use fencepost_fixtures::names::{ProducerName, RecordName};
 
 use self::producers::Producers;
-pub(super) use self::reads::WrongRead;
+pub(crate) use self::reads::WrongRead;
 use self::retention::Retention;
 use crate::protocols::compaction::phrases;
 use crate::replay::cause::Promise;
 use crate::replay::situations;
 
 /// A broken promise, and what the client should have seen.
-pub(super) type Owed = (Promise, String);
+pub(crate) type Owed = (Promise, String);
 
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Entry {
@@ -82,42 +82,42 @@ struct Marker {
 }
 
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(super) struct Contract {
+pub(crate) struct Contract {
     entries: Vec<Entry>,
     /// Every step compares all keys, which is faster with their numbers.
     keys: BTreeMap<RecordName, usize>,
     markers: Vec<Marker>,
-    pub(super) now_ms: i64,
-    pub(super) start: i64,
-    pub(super) end: i64,
+    pub(crate) now_ms: i64,
+    pub(crate) start: i64,
+    pub(crate) end: i64,
     /// The log may end anywhere from here to `end`, if it has restarted after a truncation left a gap below its end.
-    pub(super) lowest_end: i64,
+    pub(crate) lowest_end: i64,
     /// The end of the last batch that the log must have on its disk.
     stored_end: i64,
     /// The log may have flushed the records below this offset, so a crash cannot lose them.
-    pub(super) flushed: i64,
+    pub(crate) flushed: i64,
     /// The cleaner may have rewritten the batches below this offset.
     cleaned_below: i64,
-    pub(super) producers: Producers,
-    pub(super) high_watermark: i64,
+    pub(crate) producers: Producers,
+    pub(crate) high_watermark: i64,
     /// The highest high watermark so far. A restart lowers the high watermark, but its records stay replicated.
     replicated: i64,
     /// The markers below this offset may count as replicated. Kafka's snapshots do not say which ones are.
     decided: i64,
-    pub(super) retention_ms: i64,
-    pub(super) lag_ms: i64,
-    pub(super) is_compacted: bool,
+    pub(crate) retention_ms: i64,
+    pub(crate) lag_ms: i64,
+    pub(crate) is_compacted: bool,
     /// True if the policy has `delete`.
-    pub(super) may_delete: bool,
+    pub(crate) may_delete: bool,
     has_append_times: bool,
     has_cleaned: bool,
     /// The promises that a read has seen kept after a cleaning.
-    pub(super) tested: BTreeSet<Promise>,
-    pub(super) situations: BTreeSet<&'static str>,
+    pub(crate) tested: BTreeSet<Promise>,
+    pub(crate) situations: BTreeSet<&'static str>,
 }
 
 impl Contract {
-    pub(super) fn new(configure: &Configure) -> Self {
+    pub(crate) fn new(configure: &Configure) -> Self {
         Self {
             entries: Vec::new(),
             keys: BTreeMap::new(),
@@ -145,7 +145,7 @@ impl Contract {
     }
 
     /// Notes an operation that the log has accepted. `first` is the offset in its response.
-    pub(super) fn apply(&mut self, operation: &Operation, first: Option<i64>) {
+    pub(crate) fn apply(&mut self, operation: &Operation, first: Option<i64>) {
         self.situations.extend(self.situation_of(operation, first));
         // A retry gets the offset of its first attempt.
         match (operation, first.filter(|first| *first >= self.lowest_end)) {
@@ -196,7 +196,7 @@ impl Contract {
     }
 
     /// Notes an operation that has appended nothing.
-    pub(super) fn note_refusal(&mut self, operation: &Operation) {
+    pub(crate) fn note_refusal(&mut self, operation: &Operation) {
         if let Operation::Append(append) = operation {
             self.producers.note_refusal(append);
         }
@@ -247,7 +247,7 @@ impl Contract {
         }));
     }
 
-    pub(super) fn batch_start(&self, offset: i64) -> i64 {
+    pub(crate) fn batch_start(&self, offset: i64) -> i64 {
         self.entries.iter().find(|it| it.batch.contains(&offset)).map_or(offset, |it| it.batch.start)
     }
 
@@ -337,7 +337,7 @@ impl Contract {
     }
 
     /// The first tombstone below `end` that is still readable, or else the first such value that has been replaced.
-    pub(super) fn leftover(&self, end: i64) -> Option<Owed> {
+    pub(crate) fn leftover(&self, end: i64) -> Option<Owed> {
         let left = self.entries.iter().filter(|entry| {
             (self.start..end).contains(&entry.offset())
                 && !entry.is_gone
@@ -362,23 +362,23 @@ impl Contract {
         Some(value?.breach(Promise::ValueRemoved, "is gone, because a later record has replaced it"))
     }
 
-    pub(super) fn records(&self) -> impl Iterator<Item = &LogRecord> {
+    pub(crate) fn records(&self) -> impl Iterator<Item = &LogRecord> {
         self.entries.iter().map(|entry| &entry.record)
     }
 
     /// The longest retention that a remaining tombstone can have got.
-    pub(super) fn longest_retention_ms(&self) -> i64 {
+    pub(crate) fn longest_retention_ms(&self) -> i64 {
         let left = self.entries.iter().filter(|entry| !entry.is_gone && entry.is_tombstone());
         left.map(|entry| entry.retention.longest_ms).fold(self.retention_ms, i64::max)
     }
 
-    pub(super) fn has_tombstones_of_different_ages(&self) -> bool {
+    pub(crate) fn has_tombstones_of_different_ages(&self) -> bool {
         let times = self.entries.iter().filter(|entry| entry.is_tombstone()).map(|entry| entry.appended_ms);
         times.clone().min() != times.max()
     }
 
     /// The times at which the lag or the retention of a remaining record or marker can end.
-    pub(super) fn deadlines_ms(&self) -> BTreeSet<i64> {
+    pub(crate) fn deadlines_ms(&self) -> BTreeSet<i64> {
         let left = self.entries.iter().filter(|entry| !entry.is_gone);
         let retentions = left.clone().filter(|entry| entry.is_tombstone()).map(|entry| entry.retention);
         let retentions = retentions.chain(self.markers.iter().map(|marker| marker.retention));
@@ -386,24 +386,24 @@ impl Contract {
         retentions.filter_map(Retention::deadline_ms).chain(lags).filter(|time_ms| *time_ms > self.now_ms).collect()
     }
 
-    pub(super) fn timestamps_ms(&self) -> impl Iterator<Item = i64> {
+    pub(crate) fn timestamps_ms(&self) -> impl Iterator<Item = i64> {
         self.entries.iter().map(|entry| entry.timestamp_ms)
     }
 
-    pub(super) fn latest_time_ms(&self) -> i64 {
+    pub(crate) fn latest_time_ms(&self) -> i64 {
         self.timestamps_ms().fold(self.now_ms, i64::max)
     }
 
-    pub(super) fn has_transactions(&self) -> bool {
+    pub(crate) fn has_transactions(&self) -> bool {
         !self.markers.is_empty() || self.entries.iter().any(|entry| entry.is_transactional)
     }
 
-    pub(super) fn has_transactional_records(&self) -> bool {
+    pub(crate) fn has_transactional_records(&self) -> bool {
         self.entries.iter().any(|entry| entry.is_transactional && !entry.is_gone)
     }
 
     /// The keys in the last batch of each transaction that still has records in several.
-    pub(super) fn keys_of_last_batches(&self) -> Vec<RecordName> {
+    pub(crate) fn keys_of_last_batches(&self) -> Vec<RecordName> {
         let left = self.entries.iter().filter(|entry| entry.is_transactional && !entry.is_gone);
         let mut transactions = BTreeMap::<_, Vec<_>>::new();
         for entry in left {
@@ -415,7 +415,7 @@ impl Contract {
     }
 
     /// A producer with an open transaction.
-    pub(super) fn open_producer(&self) -> Option<ProducerName> {
+    pub(crate) fn open_producer(&self) -> Option<ProducerName> {
         self.first_undecided(self.end)?.producer.clone()
     }
 }

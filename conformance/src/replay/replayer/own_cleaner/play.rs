@@ -17,36 +17,36 @@ use crate::replay::verdict::{Failure, PastStep};
 use crate::targets::{Action, Answered, Fault, Feature, Kind, Place};
 
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(super) struct Play<'a, 'r> {
-    pub(super) run: &'a mut Run<'r, Compaction>,
-    pub(super) contract: Contract,
-    pub(super) configure: &'a Configure,
+pub(crate) struct Play<'a, 'r> {
+    pub(crate) run: &'a mut Run<'r, Compaction>,
+    pub(crate) contract: Contract,
+    pub(crate) configure: &'a Configure,
     /// The features that the operations may use.
-    pub(super) features: BTreeSet<Feature>,
+    pub(crate) features: BTreeSet<Feature>,
     /// The number of a trace's steps. A history has none, because it numbers its operations.
-    pub(super) steps: usize,
-    pub(super) at: Place,
+    pub(crate) steps: usize,
+    pub(crate) at: Place,
     before: Vec<PastStep>,
     /// The lookups by time so far. The ending repeats them, because a cleaner may rewrite their batches only then.
-    pub(super) look_ups: Vec<Operation>,
+    pub(crate) look_ups: Vec<Operation>,
     /// The fetches that reached the readable end before the cleaning that is in progress.
     last_fetches: Vec<Read>,
     /// The highest in the trace's markers. The log rejects a marker with a lower one.
-    pub(super) coordinator_epoch: Option<i32>,
-    pub(super) has_cleaned: bool,
+    pub(crate) coordinator_epoch: Option<i32>,
+    pub(crate) has_cleaned: bool,
     /// True once records or producers were discarded on request. In a cleaned log, the end offset and the known producers
     /// then depend on the batches that the cleaner has kept.
-    pub(super) has_discarded: bool,
-    pub(super) has_restarted: bool,
-    pub(super) is_ending: bool,
+    pub(crate) has_discarded: bool,
+    pub(crate) has_restarted: bool,
+    pub(crate) is_ending: bool,
     /// The write before the latest cleaning of the ending.
-    pub(super) last_write: Option<Operation>,
+    pub(crate) last_write: Option<Operation>,
     /// False while the ending repeats the operations that prepare a cleaning.
-    pub(super) shows_preparation: bool,
+    pub(crate) shows_preparation: bool,
 }
 
 /// Resets the log. The segment size only steers Kafka's cleaner, so a log that lacks this setting may lose no test.
-pub(super) fn reset(
+pub(crate) fn reset(
     run: &mut Run<'_, Compaction>,
     mut inputs: Behaviour<Compaction>,
     is_segment_size_optional: bool,
@@ -63,12 +63,12 @@ pub(super) fn reset(
 }
 
 /// A trace that has only these settings.
-pub(super) fn without_steps(configure: &Configure) -> Behaviour<Compaction> {
+pub(crate) fn without_steps(configure: &Configure) -> Behaviour<Compaction> {
     Behaviour { configure: configure.clone(), setup: Vec::new(), start: State::default(), steps: Vec::new() }
 }
 
 impl<'a, 'r> Play<'a, 'r> {
-    pub(super) fn new(
+    pub(crate) fn new(
         run: &'a mut Run<'r, Compaction>,
         configure: &'a Configure,
         features: BTreeSet<Feature>,
@@ -95,13 +95,13 @@ impl<'a, 'r> Play<'a, 'r> {
     }
 
     /// Performs an operation that no trace has, and gives it the next number.
-    pub(super) fn perform_next(&mut self, operation: &Operation) -> Result<(), End> {
+    pub(crate) fn perform_next(&mut self, operation: &Operation) -> Result<(), End> {
         self.at = Place::step(self.at.step.max(self.steps) + 1);
         self.perform(operation)
     }
 
     /// Sends an operation, and judges its response by the contract alone.
-    pub(super) fn perform(&mut self, operation: &Operation) -> Result<(), End> {
+    pub(crate) fn perform(&mut self, operation: &Operation) -> Result<(), End> {
         let got = self.send(operation)?;
         let too_large = [KafkaError::MessageTooLarge, KafkaError::RecordListTooLarge].map(|error| error.to_string());
         let has_size_limit = self.steps > 0 || self.has_segment_size();
@@ -118,7 +118,7 @@ impl<'a, 'r> Play<'a, 'r> {
         self.proceed(operation, &got)
     }
 
-    pub(super) fn send(&mut self, operation: &Operation) -> Result<Answered<Compaction>, End> {
+    pub(crate) fn send(&mut self, operation: &Operation) -> Result<Answered<Compaction>, End> {
         if let Some(feature) = Compaction::operation_lacks(operation, self.configure, &self.features) {
             return Err(lacks(feature, Part::At(self.at)));
         }
@@ -150,7 +150,7 @@ impl<'a, 'r> Play<'a, 'r> {
     }
 
     /// Judges what a read or a lookup has found.
-    pub(super) fn judge_result(&mut self, operation: &Operation, got: &Answered<Compaction>) -> Result<(), End> {
+    pub(crate) fn judge_result(&mut self, operation: &Operation, got: &Answered<Compaction>) -> Result<(), End> {
         let answer = if let Answered::Answer(answer) = got { answer } else { &Answer::default() };
         let judged = match operation {
             Operation::Read(read) => {
@@ -170,7 +170,7 @@ impl<'a, 'r> Play<'a, 'r> {
     }
 
     /// Notes a wrong response. The play goes on if the operation has changed nothing either way.
-    pub(super) fn reject(
+    pub(crate) fn reject(
         &mut self,
         operation: &Operation,
         expected: Answered<Compaction>,
@@ -187,7 +187,7 @@ impl<'a, 'r> Play<'a, 'r> {
     }
 
     /// Notes an operation whose effect is known, and judges what it has done to the log.
-    pub(super) fn proceed(&mut self, operation: &Operation, got: &Answered<Compaction>) -> Result<(), End> {
+    pub(crate) fn proceed(&mut self, operation: &Operation, got: &Answered<Compaction>) -> Result<(), End> {
         let is_repeated_look_up = self.is_ending && is_read(operation);
         if self.shows_preparation && !is_repeated_look_up {
             let doing = phrases::operation(operation);
@@ -256,7 +256,7 @@ impl<'a, 'r> Play<'a, 'r> {
         Ok(())
     }
 
-    pub(super) fn has_segment_size(&self) -> bool {
+    pub(crate) fn has_segment_size(&self) -> bool {
         self.configure.segment_bytes.is_some()
     }
 
@@ -264,7 +264,7 @@ impl<'a, 'r> Play<'a, 'r> {
         self.run.hello.features.contains(&Feature::Markers)
     }
 
-    pub(super) fn state(&mut self) -> Result<Option<State>, End> {
+    pub(crate) fn state(&mut self) -> Result<Option<State>, End> {
         if !self.run.has(Kind::State) {
             return Ok(None);
         }
@@ -273,17 +273,17 @@ impl<'a, 'r> Play<'a, 'r> {
     }
 
     /// The contract still knows the log after a broken promise, so the play goes on.
-    pub(super) fn note_breach(&mut self, doing: String, breach: Owed, got: String) -> Result<(), End> {
+    pub(crate) fn note_breach(&mut self, doing: String, breach: Owed, got: String) -> Result<(), End> {
         let wrong = self.breach(doing, breach, got);
         self.run.go_on(wrong)
     }
 
-    pub(super) fn breach(&self, doing: String, (promise, expected): Owed, got: String) -> End {
+    pub(crate) fn breach(&self, doing: String, (promise, expected): Owed, got: String) -> End {
         let cause = Cause::from(Mismatch::Promise(promise));
         self.wrong(doing, vec![Difference { part: "answer".to_owned(), expected, got }], cause)
     }
 
-    pub(super) fn wrong(&self, doing: String, differences: Vec<Difference>, cause: Cause) -> End {
+    pub(crate) fn wrong(&self, doing: String, differences: Vec<Difference>, cause: Cause) -> End {
         let is_about_time = cause.promise().is_some_and(Promise::depends_on_time);
         let mut failure = Failure::new(self.at, self.steps.max(self.at.step), doing, differences, cause);
         // A wrong read repeats after every step, and only the first failure of a harm is shown.
@@ -296,7 +296,7 @@ impl<'a, 'r> Play<'a, 'r> {
     }
 }
 
-pub(super) fn is_read(operation: &Operation) -> bool {
+pub(crate) fn is_read(operation: &Operation) -> bool {
     matches!(
         operation,
         Operation::Read(_) | Operation::LookUp(_) | Operation::LookUpMs(_) | Operation::LookUpMaxTimestamp(_)

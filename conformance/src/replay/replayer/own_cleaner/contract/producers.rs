@@ -16,14 +16,14 @@ const DEFAULT_EXPIRATION_MS: i64 = 86_400_000;
 
 /// A producer epoch and a first sequence number.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(in super::super) struct Header {
-    pub(in super::super) epoch: i16,
-    pub(in super::super) sequence: i32,
+pub(crate) struct Header {
+    pub(crate) epoch: i16,
+    pub(crate) sequence: i32,
 }
 
 impl Header {
     /// 0 follows the highest sequence number.
-    pub(in super::super) fn plus(self, count: i32) -> Self {
+    pub(crate) fn plus(self, count: i32) -> Self {
         Self { sequence: self.sequence.wrapping_add(count) & i32::MAX, ..self }
     }
 
@@ -34,7 +34,7 @@ impl Header {
 
 /// One thing that a log can do with a batch.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Admission {
+pub(crate) enum Admission {
     Appended,
     /// It returns the offsets of the first attempt, which start here.
     Repeated(i64),
@@ -76,7 +76,7 @@ struct Producer {
     awaited: Option<i32>,
 }
 
-pub(in super::super) struct Producers {
+pub(crate) struct Producers {
     all: BTreeMap<ProducerName, Producer>,
     /// True under transaction protocol 2.
     markers_raise_epoch: bool,
@@ -125,7 +125,7 @@ impl Producer {
 }
 
 impl Producers {
-    pub(super) fn new(configure: &Configure) -> Self {
+    pub(crate) fn new(configure: &Configure) -> Self {
         Self {
             all: BTreeMap::new(),
             markers_raise_epoch: configure.transaction_protocol != 1,
@@ -134,27 +134,27 @@ impl Producers {
     }
 
     /// The header of the producer's next batch.
-    pub(in super::super) fn next_header(&self, name: &ProducerName) -> Header {
+    pub(crate) fn next_header(&self, name: &ProducerName) -> Header {
         self.all.get(name).map_or_default(Producer::next)
     }
 
     /// The producer's batches that have stated their headers, the latest first.
-    pub(in super::super) fn numbered_batches(&self, name: &ProducerName) -> impl Iterator<Item = &Append> {
+    pub(crate) fn numbered_batches(&self, name: &ProducerName) -> impl Iterator<Item = &Append> {
         let written = self.all.get(name).into_iter().flat_map(|producer| producer.written.iter().rev());
         written.filter_map(|it| it.batch.as_ref()).filter(|batch| batch.sequence.is_some())
     }
 
-    pub(in super::super) fn is_in_transaction(&self, name: &ProducerName) -> bool {
+    pub(crate) fn is_in_transaction(&self, name: &ProducerName) -> bool {
         self.all.get(name).is_some_and(|producer| producer.open_below(i64::MAX).is_some())
     }
 
     /// The first offset of the oldest transaction that is open in a log that ends at `end`.
-    pub(in super::super) fn first_open_below(&self, end: i64) -> Option<i64> {
+    pub(crate) fn first_open_below(&self, end: i64) -> Option<i64> {
         self.all.values().filter_map(|producer| producer.open_below(end)).min()
     }
 
     /// The offsets of each transaction that loses its marker in a cut, but not all of its batches.
-    pub(super) fn reopened_by(&self, cut: i64) -> impl Iterator<Item = Range<i64>> {
+    pub(crate) fn reopened_by(&self, cut: i64) -> impl Iterator<Item = Range<i64>> {
         self.all.values().filter_map(move |producer| {
             let marker = producer.written.iter().find(|it| it.first >= cut && it.batch.is_none())?;
             Some(producer.open_below(cut)?..marker.first + 1)
@@ -169,7 +169,7 @@ impl Producers {
     }
 
     /// Everything that a right log can do with the batch, and what Kafka usually does last.
-    pub(super) fn admissions(&self, append: &Append, is_log_empty: bool) -> Vec<Admission> {
+    pub(crate) fn admissions(&self, append: &Append, is_log_empty: bool) -> Vec<Admission> {
         let Some(name) = &append.producer else { return vec![Admission::Appended] };
         let unknown = Producer::default();
         let producer = self.all.get(name).unwrap_or(&unknown);
@@ -207,7 +207,7 @@ impl Producers {
         all
     }
 
-    pub(super) fn note_batch(&mut self, append: &Append, first: i64, time_ms: i64) {
+    pub(crate) fn note_batch(&mut self, append: &Append, first: i64, time_ms: i64) {
         let Some(name) = &append.producer else { return };
         let header = self.header_of(append, name);
         let next = header.plus(append.records.len().try_into().unwrap_or(i32::MAX));
@@ -227,7 +227,7 @@ impl Producers {
         producer.written.push(Written { first, header, next, batch: Some(append.clone()), time_ms });
     }
 
-    pub(super) fn note_marker(&mut self, end: &EndTransaction, first: i64, time_ms: i64) {
+    pub(crate) fn note_marker(&mut self, end: &EndTransaction, first: i64, time_ms: i64) {
         let producer = self.all.entry(end.producer.clone()).or_default();
         let header = producer.next();
         let epoch = end.epoch.unwrap_or(header.epoch.saturating_add(self.markers_raise_epoch.into()));
@@ -235,7 +235,7 @@ impl Producers {
         producer.written.push(Written { first, header, next, batch: None, time_ms });
     }
 
-    pub(super) fn note_refusal(&mut self, append: &Append) {
+    pub(crate) fn note_refusal(&mut self, append: &Append) {
         if let (Some(name), true) = (&append.producer, append.transactional) {
             let sequence = self.header_of(append, name).sequence;
             let awaited = &mut self.all.entry(name.clone()).or_default().awaited;
@@ -244,7 +244,7 @@ impl Producers {
     }
 
     /// The log may forget a producer without an open transaction, if it is idle or if its last batch has been deleted.
-    pub(super) fn allow_forgetting(&mut self, now_ms: i64, log_start: i64) {
+    pub(crate) fn allow_forgetting(&mut self, now_ms: i64, log_start: i64) {
         for producer in self.all.values_mut() {
             let last_batch = producer.written.iter().rfind(|it| it.batch.is_some());
             let is_deleted = last_batch.is_some_and(|it| it.first < log_start);
@@ -257,7 +257,7 @@ impl Producers {
     }
 
     /// The log rebuilds what it knows from a snapshot, which has each producer's last batch, and from its batches.
-    pub(super) fn reload(&mut self, has_cleaned: bool) {
+    pub(crate) fn reload(&mut self, has_cleaned: bool) {
         for producer in self.all.values_mut() {
             producer.cached = producer.cached.min(1);
             if has_cleaned && producer.memory != Memory::Whole {
@@ -266,7 +266,7 @@ impl Producers {
         }
     }
 
-    pub(super) fn truncate(&mut self, cut: i64, has_cleaned: bool) {
+    pub(crate) fn truncate(&mut self, cut: i64, has_cleaned: bool) {
         for producer in self.all.values_mut() {
             let kept = producer.written.partition_point(|it| it.first < cut);
             if kept == producer.written.len() {

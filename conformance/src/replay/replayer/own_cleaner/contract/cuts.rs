@@ -4,7 +4,7 @@ use super::Contract;
 
 impl Contract {
     /// The reason why two right logs can differ after losing their records from `offset` on.
-    pub(in super::super) fn doubt_about_cut(&self, offset: i64) -> Option<&'static str> {
+    pub(crate) fn doubt_about_cut(&self, offset: i64) -> Option<&'static str> {
         let cut = self.batch_start(offset);
         if cut < self.start {
             Some("a cut below the log start leaves what the segments happen to hold")
@@ -16,12 +16,12 @@ impl Contract {
     }
 
     /// True if `offset` lies inside a batch whose bounds the cleaner may have changed.
-    pub(in super::super) fn splits_cleaned_batch(&self, offset: i64) -> bool {
+    pub(crate) fn splits_cleaned_batch(&self, offset: i64) -> bool {
         self.batch_start(offset) < offset.min(self.cleaned_below)
     }
 
     /// The log loses the whole batch that `offset` splits, but ends at `offset`.
-    pub(super) fn truncate(&mut self, offset: i64) {
+    pub(crate) fn truncate(&mut self, offset: i64) {
         if offset >= self.end {
             return;
         }
@@ -44,7 +44,7 @@ impl Contract {
     }
 
     /// Kafka finds its log end in its last batch, so it forgets a gap after that.
-    pub(super) fn restart(&mut self) {
+    pub(crate) fn restart(&mut self) {
         self.high_watermark = self.start;
         self.lowest_end = self.lowest_end.min(self.stored_end);
         self.replicated = self.replicated.min(self.lowest_end);
