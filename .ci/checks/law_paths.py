@@ -57,7 +57,11 @@ def answered(model: str, question: str, case: Case) -> Iterator[Judged]:
     seed = case.tool_seed()
     walks = f"{question}:walks=200,{seed},80"
     summary, *violations = check(CHECKER, walks)
-    yield Judged("answered", "\n".join(f"{walks}: {one}" for one in summary["differences"]))
+    differences = summary["differences"]
+    # A harm of the drawn rule or mutant is an answer too. The advice on how to accept it follows it.
+    advice = {number for number, one in enumerate(differences) if one.startswith("A file accepts it with")}
+    others = [one for number, one in enumerate(differences) if not advice & {number, number + 1}]
+    yield Judged("answered", "\n".join(f"{walks}: {one}" for one in others))
 
     exports = [["simulate", question, f"--seed={seed}", "--count=8", "--depth=60"]]
     exports += [["show", walks, f"--violates={violation['name']}", "--format=yaml"] for violation in violations[:2]]
