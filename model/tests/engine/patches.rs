@@ -137,5 +137,5 @@ fn a_review_shows_what_clients_see_and_exports_what_it_adds() {
     let configuration = differences[0]["configuration"].as_str().expect("a name");
     assert!(configuration.starts_with("fencing/") && text.contains(&format!("state of {configuration}\n")), "{text}");
     let trace = read(&folder, crate::questions::saved_path(&text, "out/rule-commit-check-owner-commit-accepted-"));
-    assert!(trace.contains("variant: kafka-4.4") && !trace.contains("STALE_MEMBER_EPOCH\n  }"), "{trace}");
+    assert!(trace.contains("release: '4.4.0'") && !trace.contains("STALE_MEMBER_EPOCH\n  }"), "{trace}");
 }

@@ -27,6 +27,11 @@ fn page(folder: &Folder, name: &str) -> String {
     entities.into_iter().fold(text, |text, (entity, letter)| text.replace(entity, letter))
 }
 
+/// A page shows as code what a terminal has between backticks.
+fn with_backticks(page: &str) -> String {
+    page.replace("<code>", "`").replace("</code>", "`")
+}
+
 /// The links of the index to the pages of entries, in its order.
 fn entry_links(index: &str) -> Vec<&str> {
     let items = index.split("<li>").skip(1).filter_map(|item| item.split("</li>").next());
@@ -60,7 +65,7 @@ pub(crate) fn assert_pages_agree(folder: &Folder) -> BTreeSet<String> {
     texts.extend(list(&report, "differences").iter().map(|difference| &difference["summary"]));
     let entries: Vec<_> = ["verdicts", "fixed", "costs"].into_iter().flat_map(|key| list(&report, key)).collect();
     texts.extend(entries.iter().flat_map(|entry| [&entry["title"], &entry["harm"]]));
-    let with_backticks = index.replace("<code>", "`").replace("</code>", "`");
+    let with_backticks = with_backticks(&index);
     for text in texts.into_iter().filter_map(Value::as_str) {
         assert!(with_backticks.contains(text), "the index lacks `{text}`");
     }
@@ -181,7 +186,10 @@ fn a_failing_file_says_so_and_why_whether_or_not_a_report_lies_between() {
                 let text = page(&folder, &name);
                 let has = |part: &str| text.contains(part);
                 assert!(
-                    has(&format!(">{word}</b>")) && has(reason) && has("q.yaml") && has(">Mine<"),
+                    has(&format!(">{word}</b>"))
+                        && with_backticks(&text).contains(reason)
+                        && has("q.yaml")
+                        && has(">Mine<"),
                     "{input}: {name}"
                 );
             }
