@@ -62,11 +62,13 @@ fn a_patch_release_has_the_changes_of_its_candidate_and_says_that_it_is_unseen()
 }
 
 #[test]
-fn the_name_of_a_pending_change_leads_to_its_review() {
-    for command in ["check", "show", "findings"] {
+fn the_name_of_a_pending_change_leads_to_its_review_and_its_finding() {
+    for command in ["check", "show"] {
         let (code, text) = Folder::new().run(&format!("{command} PR-24911"));
         assert!(code == 2 && text.contains("hunt controller/latest --rule PR-24911=applied"), "{text}");
     }
+    let (code, text) = Folder::new().run("findings PR-24911");
+    assert!(code == 0 && text.starts_with("dropped-disk-elected:"), "{text}");
 }
 
 #[test]
