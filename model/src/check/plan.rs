@@ -149,6 +149,8 @@ impl Plan {
         }
         let job = Job { baseline, is_asked: true, explained: u64::MAX, ..Job::new(&own.config, Expects::Policy) };
         self.jobs.push(Job { policy: own.policy.clone(), own: Some(own), ..job });
+        // The judged jobs come before the baselines.
+        self.jobs.sort_by_key(|job| job.expects);
     }
 
     /// Adds the searches of a comparison, including those of the columns that decide nothing.

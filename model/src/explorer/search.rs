@@ -75,32 +75,42 @@ fn violation(property: usize, path: &Indices, remark: &str) -> Event {
 const SHORTEST: &str = "(the shortest)";
 const SAMPLED: &str = "(from a random walk)";
 
-struct Sender;
+/// Reports on the configuration with this name, and not on its baseline.
+struct Sender(String);
+
+impl Sender {
+    fn send(&self, item: &Item, event: &Event) {
+        if item.instance.name() == self.0 {
+            send(event);
+        }
+    }
+}
 
 impl Watcher for Sender {
     fn begin(&self, _: &[Item]) {}
-    fn progress(&self, _: usize, _: &Item, progress: Progress) {
-        send(&Event::Progress(progress));
+    fn progress(&self, _: usize, item: &Item, progress: Progress) {
+        self.send(item, &Event::Progress(progress));
     }
     fn violation(&self, item: &Item, property: usize, path: &Indices) {
-        send(&violation(property, path, if item.instance.walks().is_none() { SHORTEST } else { SAMPLED }));
+        self.send(item, &violation(property, path, if item.instance.walks().is_none() { SHORTEST } else { SAMPLED }));
     }
-    fn sampled_violation(&self, _: &Item, property: usize, path: &Indices) {
-        send(&violation(property, path, SAMPLED));
+    fn sampled_violation(&self, item: &Item, property: usize, path: &Indices) {
+        self.send(item, &violation(property, path, SAMPLED));
     }
     fn finished(&self, _: &Item) {}
     fn end(&self) {}
 }
 
-/// The child's side. `plan` has one job.
+/// The child's side. `plan` has one job, which its baseline may follow.
 pub(crate) fn run(plan: Plan, options: &Options, registry: &Registry) -> Result<(), CheckError> {
     exit_with_input();
+    let name = plan.jobs[0].instance.name().to_owned();
     let checker = Checker {
         registry,
         options,
         engine: Engine::Auto,
         matrix_of: &|entry| Ok(Matrix::embedded(entry.model())),
-        watcher: &|_| Box::new(Sender),
+        watcher: &|_| Box::new(Sender(name.clone())),
         explains: false,
         start: Instant::now(),
     };

@@ -275,7 +275,6 @@ impl<'a> Checker<'a> {
         if !names_causes && plan.jobs.len() == 1 {
             plan.jobs[0].explained = 0;
         }
-        plan.jobs.sort_by_key(|job| job.expects);
         let checker = check::Checker {
             registry: self.registry,
             options,

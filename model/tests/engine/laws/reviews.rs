@@ -28,7 +28,7 @@ fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
 fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> HuntResult {
     let mut request = request_of(design.clone(), None, registry).expect("a design");
     request.baseline = Some(baseline.clone());
-    let hunt = Hunt::new(registry, &request, Options { seed, ..with_effort(0.5) }).expect("a design");
+    let hunt = Hunt::new(registry, &request, Options { seed, ..with_effort(1.0) }).expect("a design");
     let outcome = hunt.run(Label::of(""), &mut |_, _| {});
     // Every counterexample replays under the design that it is listed for.
     for (entries, question) in [(&outcome.entries, design), (&outcome.fixed, baseline)] {
