@@ -260,6 +260,14 @@ test("the search: its counterexamples are those of check, and the other properti
   });
 });
 
+test("the search: a fix shows no counterexample that only its baseline has", async (t) => {
+  await withPage((await explore(t, "fencing/kafka-4.2/two-members-two-targets", "--rule", "KIP-1251=applied")).url, async (page) => {
+    await page.click("#run");
+    await progress(page, /^PASS .* 1 property fixed, 1 left/);
+    assert.equal(await page.locator("h3:text-is('Global') + ul a").count(), 1);
+  });
+});
+
 test("the search: it shows progress, outlives other tabs and stops on request", async (t) => {
   const { url } = await explore(t, LARGE);
   await withPage(url, async (page) => {
