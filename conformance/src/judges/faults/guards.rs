@@ -87,7 +87,7 @@ impl Play<'_> {
     }
 
     /// A follower joins once it has reached the high watermark and the start of the leader's epoch (KAFKA-7128). The
-    /// leader decides that, so it must have heard from the follower since that has last restarted (KIP-903).
+    /// leader decides that, so it must have heard from the follower since the follower's last restart (KIP-903).
     fn expansion_obstacle(&self, follower: Replica, leader: Replica) -> Option<Obstacle> {
         if self.controller.is_in_isr(follower) {
             return Some(Obstacle::of_history(format!("{follower} is in the ISR")));
