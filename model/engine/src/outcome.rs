@@ -15,6 +15,10 @@ pub trait Compared<P: Protocol> {
     fn outcome(&self, _world: &World<P>, _state: &WorldState<P>) -> Impact {
         Impact::default()
     }
+    /// What blocks a client's request for a service that the [outcome](Self::outcome) of a state at rest lacks, in sentences.
+    fn obstacle(&self, _world: &World<P>, _state: &WorldState<P>, _service: Service) -> Option<String> {
+        None
+    }
     /// What the step shows to a client or an operator. The result is cached with that of the step's handler, so it may
     /// depend only on what that reads and sends.
     fn output(&self, _before: &WorldState<P>, _action: &ActionOf<P>, _after: &WorldState<P>) -> Option<Output> {
