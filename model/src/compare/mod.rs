@@ -109,7 +109,10 @@ impl<S: Side> Comparison<'_, S> {
         }
         // These rules have the violation too, once they have the user's settings.
         let is_of_settings = diagnoser.moved(case, baseline.own(&case.question)).is_some();
-        let after_events = if is_of_settings { AfterEvents::Differs } else { self.after_events(case) };
+        // A story that the baseline passes has compared the same events already. Its bounds are far too wide for every order.
+        let is_told =
+            diagnoser.story.is_some() && matches!(self.find(baseline, cause, case, &questions(counterparts)), Ok(None));
+        let after_events = if is_of_settings || is_told { AfterEvents::Differs } else { self.after_events(case) };
         if let AfterEvents::Avoids(compared) = after_events {
             return Err(compared);
         }
