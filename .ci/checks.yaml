@@ -249,6 +249,14 @@ laws:
     budget: 20
     share: 120
     run: python3 .ci/checks/law_stories.py
+  expectations:
+    guards: A story's events are judged as `show` prints them, and accepting the checks of the mechanism hides no broken promise.
+    needs: [tests]
+    cases: 10
+    budget: 10
+    share: 30
+    # Its three tests divide the share.
+    run: LAW_SECONDS=$((LAW_SECONDS / 3)) cargo test --release --workspace --test engine -- --nocapture story_events::law_ kinds::law_
   causes:
     guards: All outputs name the same cause for the same path, and printed and saved files keep their meaning.
     needs: [programs]

@@ -593,6 +593,7 @@ rows:
   - C7
   - C8
   - C10
+  - C11
 - configuration: controller/kafka-4.4/starter
   unique: 91466
   generated: 183368

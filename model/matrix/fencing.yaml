@@ -22,6 +22,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.0/two-members-two-targets
   unique: 268532
   generated: 941793
@@ -42,6 +43,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.2/two-members-two-targets
   unique: 271400
   generated: 949709
@@ -63,6 +65,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/revocation-epoch-bumped/two-members-two-targets
   unique: 276678
   generated: 967545
@@ -83,6 +86,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/revocation-epoch-kept/two-members-two-targets
   unique: 279546
   generated: 975461
@@ -104,6 +108,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-bumped/two-members-two-targets
   unique: 268532
   generated: 941793
@@ -123,6 +128,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.3/two-members-two-targets
   unique: 271400
   generated: 949709
@@ -143,6 +149,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/two-members-two-targets
   unique: 271400
   generated: 949709
@@ -162,6 +169,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/one-lost-answer
   unique: 77706
   generated: 279361
@@ -186,6 +194,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/leave-and-return
   unique: 90976
   generated: 247725
@@ -206,6 +215,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/session-timer
   unique: 13232
   generated: 31385
@@ -226,6 +236,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/rebalance-timer
   unique: 1249
   generated: 2634
@@ -249,6 +260,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/crash
   unique: 22472
   generated: 62933
@@ -270,6 +282,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/join-from-outside
   unique: 18636
   generated: 61665
@@ -287,6 +300,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/smaller-subscription
   unique: 281404
   generated: 1107259
@@ -307,6 +321,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/fetch
   unique: 1582
   generated: 4699
@@ -338,6 +353,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/static-restart
   unique: 11505
   generated: 28308
@@ -361,6 +377,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/fail-over
   unique: 11990
   generated: 34238
@@ -377,6 +394,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/one-lost-answer
   unique: 77706
   generated: 279361
@@ -401,6 +419,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/leave-and-return
   unique: 90976
   generated: 247725
@@ -421,6 +440,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/session-timer
   unique: 13232
   generated: 31385
@@ -441,6 +461,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/rebalance-timer
   unique: 1249
   generated: 2634
@@ -464,6 +485,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/crash
   unique: 22472
   generated: 62933
@@ -485,6 +507,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/join-from-outside
   unique: 18636
   generated: 61665
@@ -502,6 +525,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/smaller-subscription
   unique: 281404
   generated: 1107259
@@ -521,6 +545,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/fetch
   unique: 1582
   generated: 4699
@@ -552,6 +577,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/static-restart
   unique: 11505
   generated: 28308
@@ -575,6 +601,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/fail-over
   unique: 11990
   generated: 34238
@@ -591,6 +618,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/two-commits
   unique: 2102049
   generated: 9793791
@@ -610,6 +638,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-partitions
   unique: 2461429
   generated: 9273432
@@ -629,6 +658,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-members-one-target
   unique: 122560
   generated: 531853
@@ -649,6 +679,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-targets-one-partition
   unique: 83675
   generated: 275505
@@ -668,6 +699,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/grip
   unique: 4700
   generated: 15429
@@ -684,6 +716,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/transaction-two-targets
   unique: 801380
   generated: 2683965
@@ -703,6 +736,7 @@ rows:
   - S15
   - S18
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/two-commits
   unique: 2102049
   generated: 9793791
@@ -723,6 +757,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/three-partitions
   unique: 2461429
   generated: 9273432
@@ -743,6 +778,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/three-members-one-target
   unique: 122560
   generated: 531853
@@ -763,6 +799,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/three-targets-one-partition
   unique: 83675
   generated: 275505
@@ -782,6 +819,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/grip
   unique: 4700
   generated: 15429
@@ -798,6 +836,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/transaction-two-targets
   unique: 793892
   generated: 2658621
@@ -818,6 +857,7 @@ rows:
   - S15
   - S18
   - S20
+  - S22
 - configuration: fencing/kafka-4.2/grip
   unique: 4700
   generated: 15429
@@ -836,6 +876,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-commits
   unique: 16199712
   generated: 95431275
@@ -855,6 +896,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-targets
   unique: 5973802
   generated: 22794513
@@ -874,6 +916,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-members-without-commits
   unique: 3157463
   generated: 10557467
@@ -900,6 +943,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/fail-over-two-targets
   unique: 3647751
   generated: 12198488
@@ -917,6 +961,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/one-lost-answer-and-rebalance-timer
   unique: 88967
   generated: 331336
@@ -938,6 +983,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/one-lost-answer-two-targets
   unique: 369494
   generated: 1384394
@@ -962,6 +1008,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/two-lost-answers
   unique: 1918820
   generated: 9942484
@@ -986,6 +1033,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/stuck-after-a-lost-answer
   unique: 678182
   generated: 2577198
@@ -1011,6 +1059,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-two-targets
   unique: 111073
   generated: 278271
@@ -1034,6 +1083,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/session-timer-and-commit
   unique: 22907
   generated: 70800
@@ -1046,6 +1096,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/leave-and-return-and-commit
   unique: 179250
   generated: 616420
@@ -1058,6 +1109,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/session-timer-and-fetch
   unique: 12169
   generated: 34904
@@ -1099,6 +1151,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/two-static-members
   unique: 367965
   generated: 1068744
@@ -1122,6 +1175,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/static-leave-and-lost-answer
   unique: 1960
   generated: 5979
@@ -1150,6 +1204,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/static-leave-and-rebalance-timer
   unique: 1612
   generated: 3941
@@ -1173,6 +1228,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/smaller-subscription-and-lost-answer
   unique: 2122094
   generated: 8187747
@@ -1197,6 +1253,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/alone-with-smaller-subscription
   unique: 6010
   generated: 16027
@@ -1221,6 +1278,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/two-subscriptions-and-interval
   unique: 58580
   generated: 213391
@@ -1240,6 +1298,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/static-restart-and-lost-answer
   unique: 14418
   generated: 48305
@@ -1264,6 +1323,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/two-subscriptions
   unique: 128442
   generated: 340732
@@ -1290,6 +1350,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/late-subscription
   unique: 9539
   generated: 22773
@@ -1314,6 +1375,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/static-return
   unique: 2133948
   generated: 7515526
@@ -1328,6 +1390,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/rollback
   unique: 39499
   generated: 142981
@@ -1344,6 +1407,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/rollback
   unique: 243458
   generated: 911317
@@ -1359,6 +1423,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.3/transaction
   unique: 3450
   generated: 10777
@@ -1377,6 +1442,7 @@ rows:
   - S15
   - S18
   - S20
+  - S22
 - configuration: fencing/kafka-4.3/smaller-subscription
   unique: 281404
   generated: 1107259
@@ -1397,6 +1463,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.0/session-timer-and-lost-answer
   unique: 33733
   generated: 118538
@@ -1425,6 +1492,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/client-exclusion/no-answer-lost
   unique: 2680
   generated: 6471
@@ -1446,6 +1514,7 @@ rows:
   - S15
   - S20
   - S21
+  - S22
 - configuration: fencing/client-exclusion/one-commit-answer-lost
   unique: 10386
   generated: 32461
@@ -1464,6 +1533,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/client-exclusion/one-lost-answer
   unique: 79656
   generated: 293139
@@ -1486,6 +1556,7 @@ rows:
   - S15
   - S20
   - S21
+  - S22
 - configuration: fencing/client-listener/no-answer-lost
   unique: 5626
   generated: 18345
@@ -1507,6 +1578,7 @@ rows:
   - S15
   - S20
   - S21
+  - S22
 - configuration: fencing/client-listener/one-commit-answer-lost
   unique: 44682
   generated: 191191
@@ -1527,6 +1599,7 @@ rows:
   - L5
   - L6
   - S15
+  - S22
 - configuration: fencing/client-listener/one-lost-answer
   unique: 102268
   generated: 423271
@@ -1549,6 +1622,7 @@ rows:
   - S15
   - S20
   - S21
+  - S22
 - configuration: fencing/client-exclusion/one-lost-answer-two-partitions
   unique: 295020
   generated: 1108089
@@ -1571,6 +1645,7 @@ rows:
   - S15
   - S20
   - S21
+  - S22
 - configuration: fencing/client-listener+retry-without-listener/no-answer-lost
   unique: 2025
   generated: 6505
@@ -1590,6 +1665,7 @@ rows:
   - L5
   - L6
   - S15
+  - S22
 - configuration: fencing/assignment-epoch-owned+regrant-forgets-owner/three-targets-one-partition
   unique: 15545
   generated: 40068
@@ -1615,6 +1691,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4+member-epoch-before-revocation/two-members-one-target
   unique: 4914
   generated: 16405
@@ -1633,11 +1710,12 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+removal-without-bump/crash
   unique: 216
   generated: 557
   fails:
-    L6: 1
+    S16: 1
   vacuous:
   - S1
   - S2
@@ -1662,6 +1740,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+leave-keeps-pending/static-leave
   unique: 729
   generated: 1725
@@ -1687,6 +1766,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+timers-not-armed/fail-over-and-session-timer
   unique: 3660
   generated: 9880
@@ -1714,6 +1794,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+fetch-unchecked/fetch-two-targets
   unique: 104759
   generated: 317963
@@ -1721,7 +1802,7 @@ rows:
     unique: 36197
     generated: 107879
   fails:
-    S9: 17
+    S22: 17
   vacuous:
   - S3
   - S3'
@@ -1730,6 +1811,7 @@ rows:
   - S5
   - S7
   - S8
+  - S9
   - S10
   - S11
   - S12
@@ -1761,6 +1843,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4+commit-without-ownership/no-target
   unique: 81
   generated: 271
@@ -1791,6 +1874,8 @@ rows:
   - S16
   - S19
   - S20
+  - S22
+  - S23
 - configuration: fencing/assignment-epoch-owned+acknowledgement-missed/rebalance-timer
   unique: 51509
   generated: 118855
@@ -1819,6 +1904,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+unsubscribed-kept/smaller-subscription
   unique: 64142
   generated: 220355
@@ -1840,6 +1926,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+rejoin-fenced/fail-over-and-session-timer
   unique: 2293
   generated: 6446
@@ -1867,6 +1954,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+empty-group-lags/static-restart
   unique: 99278
   generated: 339769
@@ -1883,6 +1971,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+marker-wins/transaction
   unique: 45550
   generated: 174590
@@ -1918,6 +2007,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+granted-at-once/fetch
   unique: 3186
   generated: 10553
@@ -2016,6 +2106,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+regrant-keeps-epoch/two-members-two-targets
   unique: 274208
   generated: 958949
@@ -2036,6 +2127,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+pending-partition-renewed/fetch
   unique: 1699
   generated: 4978
@@ -2070,6 +2162,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+newer-epoch-accepted/static-restart
   unique: 98908
   generated: 339063
@@ -2087,6 +2180,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+assignment-epoch-ignored/session-timer
   unique: 112430
   generated: 389085
@@ -2103,6 +2197,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+ownership-ignored/fetch
   unique: 1418
   generated: 4211
@@ -2139,6 +2234,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+first-epoch-refused/session-timer
   unique: 112430
   generated: 389085
@@ -2155,6 +2251,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+partial-commit/wide-commits
   unique: 7052
   generated: 22520
@@ -2172,6 +2269,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+replaced-member-accepted/static-restart
   unique: 98908
   generated: 339063
@@ -2189,6 +2287,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+rebalance-timer-restarted/rebalance-timer
   unique: 5186
   generated: 12329
@@ -2215,6 +2314,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+unstable-offset-answered/transaction
   unique: 42874
   generated: 169076
@@ -2250,6 +2350,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned+refusal-bumps/fail-over-and-session-timer
   unique: 5227
   generated: 14260
@@ -2277,6 +2378,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+any-older-heartbeat/late-heartbeat-and-static-leave
   unique: 1944
   generated: 5885
@@ -2306,6 +2408,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned+newer-heartbeat-accepted/late-heartbeat-and-static-leave
   unique: 2000
   generated: 6041
@@ -2335,6 +2438,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/late-heartbeat-and-static-leave
   unique: 1960
   generated: 5979
@@ -2363,6 +2467,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/general
   unique: 9
   generated: 19
@@ -2397,6 +2502,8 @@ rows:
   - S19
   - S20
   - S21
+  - S22
+  - S23
 - configuration: fencing/kafka-4.4/starter
   unique: 112430
   generated: 389085
@@ -2412,6 +2519,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/kafka-4.4/starter-2
   unique: 112430
   generated: 389085
@@ -2427,6 +2535,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/client-listener/no-answer-lost-without-retry-without-listener
   unique: 930
   generated: 2560
@@ -2448,6 +2557,7 @@ rows:
   - S15
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/three-targets-one-partition-without-regrant-forgets-owner
   unique: 15155
   generated: 39198
@@ -2471,6 +2581,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/two-members-one-target
   unique: 4246
   generated: 13907
@@ -2488,6 +2599,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/crash-without-removal-without-bump
   unique: 446
   generated: 1119
@@ -2514,6 +2626,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/static-leave
   unique: 757
   generated: 1761
@@ -2539,6 +2652,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/fail-over-and-session-timer
   unique: 2293
   generated: 6446
@@ -2565,6 +2679,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/fetch-two-targets
   unique: 107895
   generated: 330123
@@ -2612,6 +2727,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/kafka-4.4/no-target
   unique: 27
   generated: 73
@@ -2643,6 +2759,8 @@ rows:
   - S19
   - S20
   - S21
+  - S22
+  - S23
 - configuration: fencing/assignment-epoch-owned/rebalance-timer-without-acknowledgement-missed
   unique: 47498
   generated: 110539
@@ -2668,6 +2786,7 @@ rows:
   - S18
   - S20
   - S21
+  - S22
 - configuration: fencing/assignment-epoch-owned/smaller-subscription-without-unsubscribed-kept
   unique: 93482
   generated: 323773
@@ -2688,6 +2807,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/static-restart-without-empty-group-lags
   unique: 98908
   generated: 339063
@@ -2703,6 +2823,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/transaction-without-marker-wins
   unique: 42754
   generated: 165556
@@ -2736,6 +2857,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/session-timer-without-unknown-member-accepted
   unique: 112430
   generated: 389085
@@ -2751,6 +2873,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 - configuration: fencing/assignment-epoch-owned/wide-commits
   unique: 7052
   generated: 22520
@@ -2767,6 +2890,7 @@ rows:
   - L6
   - S15
   - S20
+  - S22
 labels_beyond_smoke:
 - 2.5 from UNREVOKED to UNRELEASED
 - 2.5 from UNRELEASED to UNREVOKED

@@ -91,6 +91,7 @@ rows:
   - P6c
   - P7b
   - P8c
+  - P8d
 - configuration: replication/kip-279/zombie-follower
   unique: 1010018
   generated: 4202308
@@ -879,6 +880,7 @@ rows:
   - P6a
   - P6c
   - P8c
+  - P8d
 - configuration: replication/proposal-kept/goes-on-in-its-epoch
   unique: 7647
   generated: 25264
@@ -912,6 +914,7 @@ rows:
   - P6c
   - P7b
   - P8c
+  - P8d
 - configuration: replication/proposal-kept/takes-over
   unique: 45
   generated: 87
@@ -922,6 +925,7 @@ rows:
   - P6c
   - P7b
   - P8c
+  - P8d
 - configuration: replication/proposal-kept/general
   unique: 3
   generated: 3
@@ -946,6 +950,7 @@ rows:
   - P7c
   - P8a
   - P8c
+  - P8d
 - configuration: replication/kafka-4.4/starter
   unique: 790333
   generated: 4810726

@@ -11,6 +11,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/bootstrap
   unique: 565
   generated: 1454
@@ -20,6 +21,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/transaction
   unique: 169
   generated: 325
@@ -49,6 +51,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/bootstrap-crash
   unique: 17370
   generated: 48616
@@ -57,6 +60,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/late-upload
   unique: 3157
   generated: 8162
@@ -68,6 +72,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/late-upload
   unique: 3175
   generated: 8197
@@ -77,6 +82,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/off-and-on
   unique: 39
   generated: 59
@@ -89,6 +95,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/off-and-on
   unique: 36
   generated: 49
@@ -97,6 +104,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/failed-purge
   unique: 3770
   generated: 11017
@@ -109,6 +117,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/failed-purge
   unique: 14779
   generated: 38859
@@ -117,6 +126,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/copy-paused
   unique: 7830
   generated: 27549
@@ -125,6 +135,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/tier-checked/copy-paused
   unique: 5143
   generated: 15807
@@ -132,6 +143,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/kafka-4.4/expiry
   unique: 32
   generated: 69
@@ -140,6 +152,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/tier-checked/expiry
   unique: 24
   generated: 45
@@ -147,6 +160,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/kafka-4.4/size
   unique: 2547
   generated: 7153
@@ -158,6 +172,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/size
   unique: 2042
   generated: 5507
@@ -166,6 +181,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/size-after-upload
   unique: 476
   generated: 1317
@@ -177,6 +193,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/size-after-upload
   unique: 392
   generated: 1045
@@ -186,6 +203,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/last-tiered
   unique: 644
   generated: 1664
@@ -196,6 +214,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/last-tiered
   unique: 596
   generated: 1451
@@ -204,6 +223,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/empty-tier
   unique: 22
   generated: 36
@@ -217,6 +237,7 @@ rows:
   - T7
   - T9
   - T10
+  - T12
 - configuration: tiering/tier-checked/empty-tier
   unique: 28
   generated: 45
@@ -229,6 +250,7 @@ rows:
   - T7
   - T9
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/all-uploaded
   unique: 10
   generated: 15
@@ -239,6 +261,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/all-uploaded
   unique: 17
   generated: 24
@@ -248,6 +271,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/unclean-cut
   unique: 27802
   generated: 71183
@@ -260,6 +284,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-cut
   unique: 23933
   generated: 61610
@@ -269,6 +294,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/unclean-truncation
   unique: 7369
   generated: 20253
@@ -280,6 +306,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-truncation
   unique: 4524
   generated: 13167
@@ -289,6 +316,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/unclean-deletion
   unique: 486
   generated: 928
@@ -302,6 +330,7 @@ rows:
   - T7
   - T9
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-deletion
   unique: 536
   generated: 1019
@@ -314,6 +343,7 @@ rows:
   - T7
   - T9
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/unclean-return
   unique: 1080
   generated: 2640
@@ -327,6 +357,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-return
   unique: 902
   generated: 2011
@@ -340,6 +371,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-lag
   unique: 82165
   generated: 313116
@@ -352,6 +384,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-start
   unique: 15078
   generated: 36775
@@ -361,6 +394,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-bootstrap
   unique: 12216
   generated: 34253
@@ -370,6 +404,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/unclean-marker
   unique: 673023
   generated: 1917928
@@ -383,7 +418,7 @@ rows:
   unique: 63514
   generated: 151536
   fails:
-    T7: 8
+    T12: 8
   vacuous:
   - T1
   - T3
@@ -401,6 +436,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+cursor-passes-epoch/unclean-truncation
   unique: 4339
   generated: 12783
@@ -411,6 +447,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+restart-drops-remote-range/restart
   unique: 14631
   generated: 42818
@@ -420,6 +457,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+start-not-checkpointed/restart
   unique: 14355
   generated: 41850
@@ -430,6 +468,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+deletes-before-start-moves/expiry
   unique: 24
   generated: 39
@@ -438,6 +477,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/tier-checked+local-start-left-behind/bootstrap
   unique: 565
   generated: 1454
@@ -448,6 +488,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+last-segment-sets-start/overlap
   unique: 26273
   generated: 73883
@@ -456,6 +497,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/tier-checked+overlap-never-expires/overlap
   unique: 26069
   generated: 73449
@@ -464,6 +506,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/kafka-4.4+segment-counted-per-epoch/size-of-epochs
   unique: 514
   generated: 1203
@@ -474,6 +517,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4+failed-copy-counted/size-of-failures
   unique: 231
   generated: 508
@@ -484,6 +528,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4+both-tiers-counted/size-of-tiers
   unique: 132
   generated: 337
@@ -495,6 +540,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4+last-upload-counted-twice/size-of-tiers
   unique: 604
   generated: 1803
@@ -506,6 +552,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+bootstrap-skips-epochs/bootstrap
   unique: 1195
   generated: 2986
@@ -518,6 +565,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked+bootstrap-skips-snapshot/transaction
   unique: 169
   generated: 325
@@ -537,6 +585,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/general
   unique: 2
   generated: 2
@@ -553,6 +602,7 @@ rows:
   - T9
   - T10
   - T11
+  - T12
 - configuration: tiering/kafka-4.4/starter
   unique: 4834
   generated: 15466
@@ -562,6 +612,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/starter-2
   unique: 4834
   generated: 15466
@@ -571,6 +622,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/covered
   unique: 24480
   generated: 67887
@@ -580,6 +632,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/restart
   unique: 12891
   generated: 38196
@@ -588,6 +641,7 @@ rows:
   - T4
   - T7
   - T10
+  - T12
 - configuration: tiering/tier-checked/overlap
   unique: 26249
   generated: 73939
@@ -595,6 +649,7 @@ rows:
   vacuous:
   - T4
   - T7
+  - T12
 - configuration: tiering/kafka-4.4/size-of-epochs
   unique: 375
   generated: 812
@@ -604,6 +659,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/size-of-failures
   unique: 53
   generated: 84
@@ -613,6 +669,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 - configuration: tiering/kafka-4.4/size-of-tiers
   unique: 68
   generated: 157
@@ -622,6 +679,7 @@ rows:
   - T5
   - T7
   - T10
+  - T12
 labels_beyond_smoke:
 - truncates-into-remote-range
 - truncates-below-uploaded

@@ -153,5 +153,5 @@ pub mod settings {
 pub mod story {
     pub use crate::story::ending::StoryResult;
     pub use crate::story::vocabulary::{When, vocabularies};
-    pub use crate::story::{Story, Timing};
+    pub use crate::story::{Demand, EventOutcome, ExpectedEvent, Story, Timing};
 }

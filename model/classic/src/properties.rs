@@ -26,6 +26,9 @@ pub(super) const ANSWERED: u32 = 1 << 11;
 pub(super) const FOLLOWED: u32 = 1 << 12;
 pub(super) const REBALANCED: u32 = 1 << 13;
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] = &["S7", "S19", "S21"];
+
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S1", "one-owner-per-partition"),
     ("S2", "release-before-handover"),
@@ -110,7 +113,7 @@ pub(crate) static CLAIMS: &[Claim<Classic>] = &[
     },
     Claim {
         id: "S8",
-        statement: "a rejected request changes nothing",
+        statement: "a rejected request changes no offset, generation, member or assignment",
         assumption: "",
         holds: |_, state| state.violated & UNCHANGED == 0,
         applies: |_, state| is_tested(state, BEFORE_ASSIGNMENT | REMOVED) || state.violated & UNCHANGED != 0,
@@ -145,7 +148,7 @@ pub(crate) static CLAIMS: &[Claim<Classic>] = &[
     },
     Claim {
         id: "S21",
-        statement: "a join, leave or timeout leads to a new generation, and the responses have its members and the leader's assignment",
+        statement: "a join, leave or timeout leads to a new generation, the responses have its members and the leader's assignment, and a rejection leaves all of the coordinator's state as it was",
         assumption: "",
         holds: |_, state| state.violated & REBALANCED == 0,
         applies: |world, state| has_rebalanced(&world.protocol.setting, state) || state.violated & REBALANCED != 0,

@@ -24,6 +24,10 @@ pub struct Truth {
     ///
     /// `consumer-sees-deletion` (S3) subtracts it from the retention.
     pub slack: [u8; MAX_KEYS],
+    /// The keys in `dead` whose tombstone was removed after `delete.retention.ms` had been raised, one bit each.
+    ///
+    /// `consumer-sees-deletion` and `deletion-visible-full-time` then hold the removal to the higher value.
+    pub raised: u8,
 }
 
 /// A batch's bit in [`Truth::aborted`]. The steps that a trace adds to a path can write beyond the 16 offsets of the model.
@@ -175,6 +179,9 @@ impl Truth {
             let gone = self.dead[usize::from(key)];
             if gone != 0 && self.newest(log, key).is_some_and(|(newest, _)| newest >= gone) {
                 self.dead[usize::from(key)] = 0;
+            }
+            if self.dead[usize::from(key)] == 0 {
+                self.raised &= !(1 << key);
             }
             if self.slack[usize::from(key)] != 0 && self.deleted_at(log, key).is_none() {
                 self.slack[usize::from(key)] = 0;

@@ -47,6 +47,8 @@ pub(super) const BROKER: u32 = 1 << 13;
 pub(super) const POLL: u32 = 1 << 14;
 pub(super) const POSITION: u32 = 1 << 15;
 pub(super) const PROGRESS: u32 = 1 << 16;
+pub(super) const FENCED: u32 = 1 << 17;
+pub(super) const EPOCHS: u32 = 1 << 18;
 
 /// The broker that sends `OFFSET_OUT_OF_RANGE` in this step.
 pub(crate) fn out_of_range_from(action: &ActionOf<Consumer>) -> Option<u8> {
@@ -200,6 +202,9 @@ fn is_stuck(state: &State) -> bool {
         && !client.idle
 }
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] = &["P5-java", "P5-zombie", "P5-state", "P5-fenced", "P5-epochs"];
+
 /// The descriptive name of each property.
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("P5-java", "validated-position-exists"),
@@ -219,6 +224,8 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("P5-poll", "poll-returns-fetched"),
     ("P5-position", "position-follows-calls"),
     ("P7e", "consumer-keeps-fetching"),
+    ("P5-fenced", "broker-checks-epochs"),
+    ("P5-epochs", "requests-carry-epochs"),
 ];
 
 /// All consumer properties.
@@ -342,7 +349,7 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
     },
     Claim {
         id: "P5-broker",
-        statement: "a broker serves only requests for its epoch and role, its records and offsets match its log, and an error states a true reason",
+        statement: "a broker answers each request once, its records and offsets match its log, and an error states a true reason",
         assumption: "",
         holds: |_, state| state.violated & BROKER == 0,
         applies: |_, state| has_sent_request(state) || state.violated & BROKER != 0,
@@ -356,7 +363,7 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
     },
     Claim {
         id: "P5-position",
-        statement: "a seek, commit, restart or reset takes effect, otherwise only reading or a truncation moves the position, and requests carry its leader epoch",
+        statement: "a seek, commit, restart or reset takes effect, and otherwise only reading or a truncation moves the position",
         assumption: "",
         holds: |_, state| state.violated & POSITION == 0,
         applies: |_, state| has_sent_request(state) || state.violated & POSITION != 0,
@@ -367,5 +374,19 @@ pub static CLAIMS: &[Claim<Consumer>] = &[
         assumption: "",
         holds: |_, state| state.violated & PROGRESS == 0,
         applies: |_, state| has_sent_request(state) || state.violated & PROGRESS != 0,
+    },
+    Claim {
+        id: "P5-fenced",
+        statement: "a broker serves only requests for its epoch and role, and a fetch gets every readable record, the preferred replica, or a truncation that its last epoch's end shows",
+        assumption: "",
+        holds: |_, state| state.violated & FENCED == 0,
+        applies: |_, state| has_sent_request(state) || state.violated & FENCED != 0,
+    },
+    Claim {
+        id: "P5-epochs",
+        statement: "the position has the leader epoch of its last record or call, and requests carry the latest epoch that the consumer knows",
+        assumption: "",
+        holds: |_, state| state.violated & EPOCHS == 0,
+        applies: |_, state| has_sent_request(state) || state.violated & EPOCHS != 0,
     },
 ];

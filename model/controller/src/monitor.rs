@@ -22,7 +22,10 @@ pub(crate) struct ControllerGhostState {
     pub(crate) original: Set,
     /// For `no-controller-exception`.
     pub(crate) exception: bool,
+    /// For `responses-match-effects`.
     pub(crate) breach: Option<Breach>,
+    /// For `broker-requests-stored`.
+    pub(crate) broker_breach: Option<Breach>,
 }
 
 /// What the brokers' responses have said, and which faults have occurred.
@@ -35,7 +38,8 @@ pub(crate) struct BrokerGhostState {
     pub(crate) breach: Option<Breach>,
 }
 
-/// A violation of `responses-match-effects`. Most cases name what differs from the request, and a number is a broker.
+/// A violation of `responses-match-effects` or `broker-requests-stored`. Most cases name what differs from the request, and a
+/// number is a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) enum Breach {
     Settings,
@@ -54,7 +58,7 @@ pub(crate) enum Breach {
 
 impl ControllerGhostState {
     pub(crate) fn new(replicas: Set) -> Self {
-        Self { target: replicas, original: replicas, exception: false, breach: None }
+        Self { target: replicas, original: replicas, exception: false, breach: None, broker_breach: None }
     }
 }
 
@@ -80,7 +84,25 @@ pub(super) fn observe_quorum(before: &Image, step: Step, error: Option<Error>, a
         None => check_success(before, step, image),
         Some(error) => check_refusal(before, step, error, image),
     };
-    told.breach = told.breach.or(checked.err());
+    let Err(breach) = checked else { return };
+    // The settings and the topic belong to the operator, whoever has sent the request.
+    let is_operators = matches!(breach, Breach::Settings | Breach::Topic) || !is_from_broker(step);
+    let first = if is_operators { &mut told.breach } else { &mut told.broker_breach };
+    first.get_or_insert(breach);
+}
+
+/// True for a broker's request, and for the end of its session.
+fn is_from_broker(step: Step) -> bool {
+    matches!(
+        step,
+        Step::AlterPartition(_)
+            | Step::Heartbeat { .. }
+            | Step::AssignDisk { .. }
+            | Step::Register { .. }
+            | Step::Expire(_)
+            | Step::Fence(_)
+            | Step::Stop { .. }
+    )
 }
 
 /// An accepted request has taken effect, and whatever else an operator decides is unchanged.

@@ -10,6 +10,9 @@ use fencepost_engine::world::{World, WorldState};
 
 type System = WorldState<Controller>;
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] = &["C2", "C7", "C11"];
+
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("C1", "leader-has-acked"),
     ("C2", "electable-has-acked"),
@@ -20,6 +23,7 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("C7", "isr-becomes-full"),
     ("C8", "requests-take-effect"),
     ("C10", "responses-match-effects"),
+    ("C11", "broker-requests-stored"),
     ("C9", "acked-records-survive"),
 ];
 
@@ -140,7 +144,7 @@ static CLAIMS: &[Claim<Controller>] = &[
     },
     Claim {
         id: "C10",
-        statement: "a request has the effect that its response reports, each error is true, and settings and log start offsets follow only requests",
+        statement: "a request of a client or an operator has the effect that its response reports, each error is true, and settings and log start offsets follow only requests",
         assumption: "",
         holds: |world, state| cluster(&world.protocol, state).breach().is_none(),
         applies: |world, state| {
@@ -148,6 +152,13 @@ static CLAIMS: &[Claim<Controller>] = &[
             let has_request = all.brokers.left.writes < bounds.cluster.writes || all.brokers.history.deleted_below > 0;
             has_request || !state.network.is_empty() || all.breach().is_some()
         },
+    },
+    Claim {
+        id: "C11",
+        statement: "the controller stores a broker's request or rejects it with a true error, and fences a broker whose session has ended",
+        assumption: "",
+        holds: |_, state| state.actors.0.told.broker_breach.is_none(),
+        applies: |_, state| !state.network.is_empty() || state.actors.0.told.broker_breach.is_some(),
     },
     Claim {
         id: "C9",

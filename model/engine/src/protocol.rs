@@ -51,6 +51,8 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     const NAME: &'static str;
     /// Descriptive names for the properties, as pairs of id and name. A property without one is shown by its id.
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
+    /// The ids of the properties that only check today's mechanism. Every other property is a promise to clients.
+    const MECHANISM_CHECKS: &'static [&'static str] = &[];
 
     /// The schedule and the goals with which a hunt looks for endless work.
     const FAIRNESS: Option<Fairness<Self>> = None;
@@ -210,6 +212,42 @@ impl<P: Protocol> Claim<P> {
     #[must_use]
     pub fn name(&self) -> &'static str {
         P::PROPERTY_NAMES.iter().find(|(id, _)| *id == self.id).map_or(self.id, |(_, name)| name)
+    }
+
+    /// Says if it is among [`Protocol::MECHANISM_CHECKS`].
+    #[must_use]
+    pub fn kind(&self) -> PropertyKind {
+        if P::MECHANISM_CHECKS.contains(&self.id) { PropertyKind::Mechanism } else { PropertyKind::Promise }
+    }
+}
+
+/// Says for whom a property matters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum PropertyKind {
+    /// It is stated in requests, responses and the settings in force, so every design must keep it.
+    Promise,
+    /// It describes how today's design keeps the promises. A new design can break it without harm.
+    Mechanism,
+}
+
+impl PropertyKind {
+    /// The word in listings and in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Promise => "promise",
+            Self::Mechanism => "mechanism",
+        }
+    }
+}
+
+impl fmt::Display for PropertyKind {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Promise => "promise to clients",
+            Self::Mechanism => "check of the mechanism",
+        })
     }
 }
 

@@ -11,6 +11,9 @@ use fencepost_engine::condition::Condition;
 use fencepost_engine::protocol::Claim;
 use fencepost_engine::world::WorldState;
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] = &["G5", "G6"];
+
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("G1", "committed-value-kept"),
     ("G2", "replicas-serve-same-values"),

@@ -5,8 +5,10 @@ use std::fmt::Write;
 use fencepost_bugs::Bug;
 
 use super::config::QuestionError;
+use super::names::Name;
 use super::{UnknownName, release};
 use fencepost_engine::keys::{ANY_NAME, About, Key, text};
+use fencepost_engine::program;
 
 /// `base` is the configuration's name, and `rules` are its other keys. Both serve only for an error.
 pub(super) fn apply_bounds(
@@ -47,13 +49,21 @@ pub(super) fn apply_rules(
             let mut text = unknown("rule", name, keys, base);
             if !keys.is_empty() {
                 let names = keys.iter().map(|key| key.about.name.as_str()).collect::<Vec<_>>().join(", ");
-                let _ = write!(text, "\nThe rules are {names}.\nTo model another, see docs/guide/change-a-model.md");
+                let advice = rules_advice(base);
+                let _ = write!(
+                    text,
+                    "\nThe rules are {names}.\n{advice}\nTo model another, see docs/guide/change-a-model.md"
+                );
             }
             return Err(QuestionError::Invalid(text));
         };
-        store(key, name, value).map_err(QuestionError::Invalid)?;
+        store(key, name, value).map_err(|text| QuestionError::Invalid(format!("{text}\n{}", rules_advice(base))))?;
     }
     Ok(())
+}
+
+fn rules_advice(base: &str) -> String {
+    format!("`{} rules {}` explains each value", program(), Name::of(base).protocol)
 }
 
 /// `name` is the key as the user has spelled it.

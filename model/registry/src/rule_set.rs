@@ -9,6 +9,7 @@ use super::config::{Question, QuestionError};
 use super::names::Name;
 use super::origin::Origin;
 use super::release::{self, Assumptions, IdleFix};
+use super::rules::options;
 use super::tables::Tables;
 use fencepost_engine::harness::tunable::Tunable;
 use fencepost_engine::keys::{About, Key, text};
@@ -141,8 +142,7 @@ fn with_feature_of(bug: Option<&Bug>, mut bounds: Vec<About>) -> Vec<About> {
 fn rule_keys<'a>(schema: &Value, rules: &'a mut Value) -> Vec<Key<'a>> {
     let key = |(name, value): (&String, &'a mut Value)| {
         let field = &schema["properties"][name];
-        let definition = field["$ref"].as_str().and_then(|reference| schema.pointer(&reference[1..]));
-        let options = match definition.and_then(|definition| definition["oneOf"].as_array()) {
+        let options = match options(schema, name) {
             Some(options) => options.iter().map(|option| option["const"].clone()).collect(),
             None => vec![json!(true), json!(false)],
         };

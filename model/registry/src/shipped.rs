@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use super::Registry;
 use super::config::{self, Question, QuestionError, ResolvedConfig};
 use super::registration::Registration;
+use super::rules::Rule;
 use super::tables::Tables;
 use fencepost_classic::Classic;
 use fencepost_compaction::Compaction;
@@ -24,6 +25,7 @@ pub struct Shipped {
     pub variants: fn() -> &'static [Variant],
     /// Returns the name and summary of each of the protocol's mutants (planted bugs).
     pub mutants: fn() -> Vec<(String, &'static str)>,
+    pub rules: fn() -> Vec<Rule>,
     pub(super) register: fn(Registry) -> Registry,
     pub(super) configure: fn(&Question) -> Result<ResolvedConfig, QuestionError>,
 }
@@ -38,6 +40,10 @@ macro_rules! shipped {
                 &VARIANTS
             },
             mutants: || <$protocol>::mutants().into_iter().skip(1).map(|(_, name, summary)| (name, summary)).collect(),
+            rules: || {
+                let schema = schemars::schema_for!(<$protocol as Tunable>::Rules).to_value();
+                <$protocol>::variants().first().map_or_default(|variant| Rule::all(&schema, &variant.rules))
+            },
             register: |registry| registry.with_registration::<$protocol>(&Registration::built_in(&$compiled)),
             configure: |question| {
                 static TABLES: LazyLock<Tables<$protocol>> = LazyLock::new(Tables::new);

@@ -81,6 +81,7 @@ impl Effects {
         }
         let mut passing: Vec<_> = run.cases.keys().copied().collect();
         passing.retain(|id| is_users && !run.ruling(id, &effects).fails);
+        passing.retain(|id| !run.job.policy.accepts_any_cause(run.property_name(id)));
         effects.hidden = hidden(&comparison, &passing);
         effects
     }

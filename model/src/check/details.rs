@@ -14,7 +14,7 @@ use super::scope::{Unchecked, Unviolated};
 use super::story::{StoryReport, Variation};
 use crate::cause::CauseKeys;
 use crate::compare::{Compared, Effect};
-use crate::story::{Impossible, LeftOut};
+use crate::story::{EventOutcome, EventResult, Impossible, LeftOut};
 
 /// What the line of one violated property adds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -23,6 +23,9 @@ pub(crate) struct OfViolation {
     /// The property's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<String>,
+    /// `promise` if the property is a promise to clients, and `mechanism` if it only checks today's mechanism.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    property_kind: Option<String>,
     /// False if only a random walk found the violation, so that a shorter one may exist.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) shortest: Option<bool>,
@@ -41,6 +44,7 @@ impl OfViolation {
         let is_sampled = run.is_sampled(id) || run.decider == Decider::Walks;
         Self {
             name: Some(run.property_name(id).to_owned()),
+            property_kind: Some(run.instance.property_kind(id).name().to_owned()),
             shortest: is_sampled.then_some(false),
             change: compared.map(|one| one.effect),
             other_configuration: compared.and_then(|one| Some(one.other.as_ref()?.instance.name().to_owned())),
@@ -163,6 +167,9 @@ struct Told {
     impossible: Option<Stop>,
     /// The step that meets a limit of the model.
     limit: Option<Stop>,
+    /// The events under `happens` and `never`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    events: Vec<JudgedEvent>,
     /// The further searches of a story that has passed.
     variations: Vec<Varied>,
     /// What the search has only if the story mentions it.
@@ -176,6 +183,7 @@ impl Told {
             timing: report.story.timing.to_string(),
             impossible: report.impossible.as_ref().map(stop),
             limit: report.limit.as_ref().map(stop),
+            events: report.events.iter().map(JudgedEvent::of).collect(),
             variations: report.variations.iter().map(Varied::of).collect(),
             left_out: report.story.left_out.clone(),
         }
@@ -187,6 +195,42 @@ struct Stop {
     /// The step's number.
     step: usize,
     reason: String,
+}
+
+/// An event that a story requires or forbids.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+struct JudgedEvent {
+    /// Its words in the file.
+    event: String,
+    /// `happens` or `never`.
+    expected: String,
+    /// It is null if a limit has left that undecided.
+    as_expected: Option<bool>,
+    /// The result in a sentence.
+    text: String,
+    /// The action indices of a run that has the forbidden event, or that lacks the required one.
+    path: Option<String>,
+    /// The number of that run's step with the forbidden event.
+    step: Option<usize>,
+}
+
+impl JudgedEvent {
+    fn of(EventResult { event, outcome, text }: &EventResult) -> Self {
+        let judged = Self {
+            event: event.text.clone(),
+            expected: event.demand.to_string(),
+            text: text.clone(),
+            ..Self::default()
+        };
+        match outcome {
+            EventOutcome::Met => Self { as_expected: Some(true), ..judged },
+            EventOutcome::Unmet(run, step) => {
+                Self { as_expected: Some(false), path: Some(run.path.to_string()), step: *step, ..judged }
+            }
+            EventOutcome::Undecided => judged,
+        }
+    }
 }
 
 /// The result of a story under a weaker assumption. It does not change the exit code.

@@ -94,7 +94,7 @@ impl Judge<'_> {
         if let Some(own) = run.own()
             && let Some(story_report) = &run.story_report
         {
-            sentences.extend(story_report.difference(&own.expected, run));
+            sentences.extend(story_report.differences(&own.expected, run));
         }
         if let Some(row) = &run.row {
             sentences.extend(differences(run, row));
@@ -189,7 +189,8 @@ impl Judge<'_> {
 ///
 /// Unless the question expects that property to fail, the violation must also be known to hide no other.
 fn passes(run: &Run, id: &str) -> bool {
-    let is_expected = run.job.policy.failing.contains(&run.property_name(id));
+    let name = run.property_name(id);
+    let is_expected = run.job.policy.failing.contains(&name) || run.job.policy.accepts_any_cause(name);
     let hides_nothing = run.effects.hidden.get(id).is_some_and(|hidden| hidden.is_whole);
     !run.ruling(id, &run.effects).fails && (is_expected || hides_nothing)
 }

@@ -221,7 +221,8 @@ impl Run {
     pub(crate) fn complete_depth(&self) -> Option<u64> {
         // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
         let open_levels = if self.decider == Decider::Workers { 3 } else { 1 };
-        let by_levels = self.counted().cut.is_some() && !matches!(self.decider, Decider::Stateright | Decider::Walks);
+        let by_levels = self.counted().cut.is_some()
+            && !matches!(self.decider, Decider::Stateright | Decider::Walks | Decider::Story);
         self.counted().progress.depth.checked_sub(open_levels).filter(|_| by_levels)
     }
 
@@ -260,9 +261,10 @@ impl Run {
     /// The sentences that every format prints about it. `worded` gives those of a story's variation, if any.
     pub(crate) fn notes(&self, worded: &dyn Fn(&Variation) -> Option<String>) -> Vec<String> {
         let mut notes = Vec::from_iter(self.own().and_then(|own| own.note.clone()));
-        let Some(StoryReport { story, impossible, variations, .. }) = &self.story_report else { return notes };
+        let Some(StoryReport { story, impossible, events, variations, .. }) = &self.story_report else { return notes };
         if self.unexpected().next().is_none() {
             notes.extend(impossible.iter().map(|one| format!("As expected: {}", one.text)));
+            notes.extend(events.iter().map(|one| one.text.clone()));
             notes.extend(variations.iter().filter_map(worded));
         }
         notes.extend(story.left_out_in_words());

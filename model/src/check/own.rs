@@ -78,10 +78,9 @@ impl Request {
     /// the model's work. A question that expects `not exercised` states its own coverage.
     pub(super) fn missing_evidence(&self, run: &Run, registry: &Registry) -> Option<String> {
         let (verdicts, counted) = (&self.expected.verdicts, run.counted());
-        let is_stopped = run
-            .story_report
-            .as_ref()
-            .is_some_and(|one| one.impossible.is_some() || one.limit.is_some() || one.stall.is_some());
+        let is_stopped = run.story_report.as_ref().is_some_and(|one| {
+            one.impossible.is_some() || one.limit.is_some() || one.stall.is_some() || one.has_decisive_event()
+        });
         let states_coverage = verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);
         let are_exercised = !verdicts.is_empty() && verdicts.keys().all(|index| counted.applied >> index & 1 == 1);
         if counted.failed != 0 || is_stopped || states_coverage || are_exercised {

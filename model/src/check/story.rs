@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use fencepost_bugs::KafkaRelease;
-use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::limits::{Limits, Progress, StopReason};
 use fencepost_engine::path::Indices;
 use fencepost_engine::program;
 use fencepost_engine::runs::Shortest;
@@ -15,7 +15,7 @@ use super::plan::Job;
 use super::schedule::{Item, Results, collect};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::question::Expected;
-use crate::story::{Impossible, Story, StoryResult, Timing};
+use crate::story::{Demand, EventOutcome, EventResult, Impossible, Story, StoryResult, Timing};
 
 /// The limit of each search that follows a pass.
 const VARIATION_STATES: u64 = 20_000;
@@ -24,10 +24,12 @@ const VARIATION_STATES: u64 = 20_000;
 pub(crate) struct StoryReport {
     pub(crate) story: Story,
     pub(crate) impossible: Option<Impossible>,
-    /// The calmest run and then that of each violation, each with the story's steps as its headings.
+    /// The run that fails an expected event, or else the calmest, and then that of each violation. Each has the story's steps as
+    /// its headings.
     pub(crate) runs: Vec<(Indices, Vec<(usize, String)>)>,
     /// The limit of the model that kept the story from being told to its end.
     pub(crate) limit: Option<Impossible>,
+    pub(crate) events: Vec<EventResult>,
     /// Why the consumer does not read on after the last step.
     pub(super) stall: Option<String>,
     pub(crate) warnings: Vec<String>,
@@ -63,28 +65,30 @@ pub(crate) struct Variation {
 pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, StoryReport) {
     let (start, check) = (Instant::now(), job.own.as_ref().expect("the job has a question"));
     let (story, instance) = (check.story.as_ref().expect("it is a story"), item.instance.as_ref());
-    let StoryResult { played, impossible, limit, stall, warnings } = story.tell(instance, &options.limits);
+    let StoryResult { played, impossible, limit, events, stall, warnings } = story.tell(instance, &options.limits);
     let mut counted = played.counted.clone();
     let is_expected = |index: &usize| check.expected.verdicts.get(index).is_some_and(|one| one.is_failure());
+    let unmet = events.iter().find_map(EventResult::counterexample);
     // A limit leaves the story undecided, unless it has already failed.
-    if limit.is_some() && played.violations.keys().all(is_expected) {
+    if limit.is_some() && played.violations.keys().all(is_expected) && unmet.is_none() {
         counted.cut = counted.cut.or(Some(StopReason::States));
     }
     let run = |property| Shortest {
         path: Some(played.violations[&property].path.clone()),
-        progress: played.counted.progress,
+        progress: Progress { depth: played.violations[&property].path.0.len() as u64, ..played.counted.progress },
         cut: None,
         cost: played.counted.cost,
     };
     let conditions = (instance.properties().len()..).zip(instance.conditions());
     let is_unexpected = |stop: &Impossible| check.expected.impossible != Some(stop.step);
-    let runs = std::iter::once(&played.calm).chain(played.violations.values());
+    let runs = std::iter::once(unmet.unwrap_or(&played.calm)).chain(played.violations.values());
     let story_report = StoryReport {
         is_stuck: limit.is_none() && impossible.as_ref().is_some_and(is_unexpected),
         story: story.clone(),
         runs: runs.map(|run| (run.path.clone(), story.headings(run))).collect(),
         impossible,
         limit,
+        events,
         stall,
         warnings,
         variations: Vec::new(),
@@ -97,8 +101,24 @@ pub(super) fn execute(job: &Job, item: &Item, options: &Options) -> (Results, St
 }
 
 impl StoryReport {
-    /// Says how the story's end differs from the expected one.
-    pub(super) fn difference(&self, expected: &Expected, run: &Run) -> Option<String> {
+    /// Says how the story's end and its events differ from the expected ones.
+    pub(super) fn differences(&self, expected: &Expected, run: &Run) -> Vec<String> {
+        // A required event may only be missing because the later steps are.
+        let counts = |one: &&EventResult| !self.is_stuck || one.event.demand == Demand::Never;
+        let unmet = self.events.iter().filter(|one| one.counterexample().is_some()).filter(counts);
+        self.difference(expected, run).into_iter().chain(unmet.map(|one| one.text.clone())).collect()
+    }
+
+    /// True if an expected event has happened, or has failed the story. A forbidden one that stays away may only lack the work.
+    pub(super) fn has_decisive_event(&self) -> bool {
+        self.events.iter().any(|one| match one.outcome {
+            EventOutcome::Met => one.event.demand == Demand::Happens,
+            EventOutcome::Unmet(..) => true,
+            EventOutcome::Undecided => false,
+        })
+    }
+
+    fn difference(&self, expected: &Expected, run: &Run) -> Option<String> {
         let is_cut = run.counted().cut.is_some();
         Some(match (&self.limit, &self.impossible, expected.impossible) {
             (Some(limit), ..) => limit.text.clone(),
@@ -156,7 +176,9 @@ impl StoryReport {
         words: &Words<'_>,
         limits: &Limits,
     ) -> Variation {
-        let (played, properties) = (story.play(instance, limits), instance.properties());
+        let (played, events) = story.play_with_events(instance, limits);
+        let unmet = events.iter().find(|one| one.counterexample().is_some());
+        let properties = instance.properties();
         let new = played.violations.keys().filter(|index| self.failed >> *index & 1 == 0);
         let mut new: Vec<_> = new.copied().collect();
         new.sort_by_key(|index| harm_rank(story.protocol, properties[*index].id));
@@ -172,6 +194,10 @@ impl StoryReport {
             ([only], ..) => format!("{with}, {only} would be violated."),
             ([first, rest @ ..], ..) => format!("{with}, {first} would be violated, and also {}.", rest.join(", ")),
             (_, Some(Impossible { step, .. }), _) => format!("{with}, step {step} can happen."),
+            _ if let Some(EventResult { event, .. }) = unmet => {
+                let verb = if event.demand == Demand::Never { "can" } else { "need not" };
+                format!("{with}, {} {verb} happen.", event.quoted())
+            }
             (.., Some(StopReason::States)) => format!(
                 "{with}, the search is too large: its first {states} states have no new violation. To go on, add {flag}."
             ),
@@ -182,12 +208,11 @@ impl StoryReport {
             },
         };
         let limit = played.counted.cut.map_or_default(|_| format!(" --state-limit {states}"));
-        let command = violated
-            .first()
-            .map(|first| format!("{} show {} {flag} --violates {first}{limit}", program(), self.arguments));
+        let wanted = violated.first().map(|first| format!(" --violates {first}")).or(unmet.map(|_| String::new()));
+        let command = wanted.map(|wanted| format!("{} show {} {flag}{wanted}{limit}", program(), self.arguments));
         let complete = played.counted.cut.is_none() && played.blocked.is_none();
         let is_large = played.counted.cut.is_some_and(|cut| cut != StopReason::Panicked);
-        let is_undecided = is_large && violated.is_empty() && escapes.is_none();
+        let is_undecided = is_large && violated.is_empty() && escapes.is_none() && unmet.is_none();
         Variation { name, violated, complete, text, command, cause, is_undecided }
     }
 }

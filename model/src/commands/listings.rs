@@ -1,4 +1,4 @@
-//! `fencepost-model properties` and `fencepost-model variants`.
+//! `fencepost-model properties`, `rules` and `variants`.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -7,7 +7,9 @@ use std::io::IsTerminal;
 use clap::Args;
 use fencepost_bugs::Bug;
 use fencepost_engine::keys::text;
-use fencepost_registry::{Entry, Registry, UnknownName};
+use fencepost_registry::config::Question;
+use fencepost_registry::{Entry, GENERAL, Registry, UnknownName};
+use serde_json::{Value, json};
 
 use crate::error::CliError;
 use crate::matrix::Matrix;
@@ -25,6 +27,15 @@ pub(super) struct Arguments {
 }
 
 #[derive(Debug, Args)]
+pub(super) struct PropertyArguments {
+    #[command(flatten)]
+    listing: Arguments,
+    /// Print JSON
+    #[arg(long, conflicts_with = "markdown")]
+    json: bool,
+}
+
+#[derive(Debug, Args)]
 pub(super) struct VariantArguments {
     #[command(flatten)]
     listing: Arguments,
@@ -33,8 +44,6 @@ pub(super) struct VariantArguments {
     mutants: bool,
 }
 
-type Row = [String; 3];
-
 /// The ids of each protocol's properties that a theorem covers. `model/proofs/run` compares them with the theorems.
 const PROVED: &[(&str, &[&str])] = &[
     ("fencing", &["S1", "S3", "S3'", "S7", "S11"]),
@@ -42,8 +51,13 @@ const PROVED: &[(&str, &[&str])] = &[
     ("compaction", &["S1", "S2", "S3", "S3'"]),
 ];
 
-pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
-    list(arguments, registry, "Property | Id | Statement", &|entry| {
+pub(super) fn properties(arguments: &PropertyArguments, registry: &Registry) -> Result<u8, CliError> {
+    if arguments.json {
+        let all: Value = selected(&arguments.listing, registry)?.into_iter().flat_map(properties_as_json).collect();
+        print(format!("{all:#}\n"))?;
+        return Ok(0);
+    }
+    list(&arguments.listing, registry, ["Property", "Id", "Kind", "Statement"], &|entry| {
         let Some(instance) = with_all_properties(entry) else { return Vec::new() };
         let rows = instance.properties().into_iter().map(|property| {
             let condition = if property.assumption.is_empty() {
@@ -56,6 +70,7 @@ pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u
             [
                 instance.property_name(property.id).to_owned(),
                 property.id.to_owned(),
+                property.kind.name().to_owned(),
                 format!("{}{condition}{mark}", property.statement),
             ]
         });
@@ -63,8 +78,48 @@ pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u
     })
 }
 
+fn properties_as_json(entry: &Entry) -> Vec<Value> {
+    let Some(instance) = with_all_properties(entry) else { return Vec::new() };
+    let objects = instance.properties().into_iter().map(|property| {
+        json!({
+            "protocol": entry.name,
+            "name": instance.property_name(property.id),
+            "id": property.id,
+            "kind": property.kind,
+            "statement": property.statement,
+            "condition": Some(property.assumption).filter(|condition| !condition.is_empty()),
+        })
+    });
+    objects.collect()
+}
+
+pub(super) fn rules(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
+    list(arguments, registry, ["Rule", "Value", "Meaning"], &|entry| {
+        let design = |name: &'static str| {
+            let question = Question { base: format!("{}/{name}/{GENERAL}", entry.name), ..Question::default() };
+            Some((name, registry.configure(&question).ok()?))
+        };
+        let designs: Vec<_> = ["latest", "fixed"].into_iter().filter_map(design).collect();
+        let mut rows = Vec::new();
+        for rule in entry.shipped.map_or_default(|shipped| (shipped.rules)()) {
+            if !rule.subject.is_empty() {
+                rows.push([rule.name.clone(), String::new(), rule.subject]);
+            }
+            for (value, sentence) in rule.values {
+                let users = designs
+                    .iter()
+                    .filter(|(_, config)| config.rules.iter().any(|key| key.name == rule.name && key.value == value));
+                let marks: Vec<_> = users.map(|(name, _)| *name).collect();
+                let marks = if marks.is_empty() { String::new() } else { format!(" [{}]", marks.join(", ")) };
+                rows.push([rule.name.clone(), text(&value), sentence + &marks]);
+            }
+        }
+        rows
+    })
+}
+
 pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Result<u8, CliError> {
-    list(&arguments.listing, registry, "Name | Kafka | Summary", &|entry| match entry.shipped {
+    list(&arguments.listing, registry, ["Name", "Kafka", "Summary"], &|entry| match entry.shipped {
         Some(shipped) if arguments.mutants => (shipped.mutants)()
             .into_iter()
             .map(|(name, summary)| [name, String::new(), summary.replace('\n', " ")])
@@ -119,37 +174,39 @@ pub(super) fn row(start: &str, text: &str) -> String {
     if std::io::stdout().is_terminal() { hanging(start, text) } else { format!("{start}{text}\n") }
 }
 
-fn list(
+/// The protocol that the arguments name, or else all.
+fn selected<'a>(arguments: &Arguments, registry: &'a Registry) -> Result<Vec<&'a Entry>, CliError> {
+    let Some(name) = &arguments.protocol else { return Ok(registry.protocols.iter().collect()) };
+    let entry = registry.protocols.iter().find(|entry| name.eq_ignore_ascii_case(entry.name));
+    let names = registry.protocols.iter().map(|entry| entry.name.to_owned());
+    Ok(vec![entry.ok_or_else(|| UnknownName::new("protocol", name, names))?])
+}
+
+/// A row starts with a name, and ends with a text.
+fn list<const N: usize>(
     arguments: &Arguments,
     registry: &Registry,
-    header: &str,
-    rows: &dyn Fn(&Entry) -> Vec<Row>,
+    headings: [&str; N],
+    rows: &dyn Fn(&Entry) -> Vec<[String; N]>,
 ) -> Result<u8, CliError> {
-    let wanted = |entry: &&Entry| arguments.protocol.as_ref().is_none_or(|name| name.eq_ignore_ascii_case(entry.name));
     let mut sections = Vec::new();
-    for entry in registry.protocols.iter().filter(wanted) {
+    for entry in selected(arguments, registry)? {
         let rows = rows(entry);
-        let [first, second] = [0, 1].map(|column| rows.iter().map(|row| row[column].len()).max().unwrap_or(0));
+        let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
         let mut out = if arguments.markdown {
-            format!("### {}\n\n| {header} |\n| --- | --- | --- |\n", entry.name)
+            format!("### {}\n\n| {} |\n| {} |\n", entry.name, headings.join(" | "), ["---"; N].join(" | "))
         } else {
             format!("{}\n", entry.name)
         };
-        for [name, detail, text] in rows {
-            let _ = if arguments.markdown {
-                writeln!(out, "| `{name}` | {detail} | {text} |")
+        for cells in &rows {
+            if arguments.markdown {
+                let _ = writeln!(out, "| `{}` | {} |", cells[0], cells[1..].join(" | "));
             } else {
-                out.write_str(&row(&format!("  {name:first$}  {detail:second$}  "), &text))
-            };
+                let padded: Vec<_> = (0..N - 1).map(|column| format!("{:1$}", cells[column], width(column))).collect();
+                out += &row(&format!("  {}  ", padded.join("  ")), &cells[N - 1]);
+            }
         }
         sections.push(out);
-    }
-    if sections.is_empty()
-        && let Some(name) = arguments.protocol.as_ref()
-    {
-        return Err(
-            UnknownName::new("protocol", name, registry.protocols.iter().map(|entry| entry.name.to_owned())).into()
-        );
     }
     print(sections.join("\n"))?;
     Ok(0)

@@ -94,8 +94,10 @@ enum Command {
     Hunt(Box<hunt::Arguments>),
     /// Write the counterexamples as web pages that work offline
     Gallery(gallery::Arguments),
-    /// List the properties
-    Properties(listings::Arguments),
+    /// List the properties, each as a promise to clients or a check of the mechanism
+    Properties(listings::PropertyArguments),
+    /// List the rules that --rule can change, with a sentence for each value
+    Rules(listings::Arguments),
     /// List the variants, or the mutants
     Variants(listings::VariantArguments),
     /// Print random behaviours as traces
@@ -202,6 +204,7 @@ pub fn run(program: Program, registry: &Registry) -> Result<u8, CliError> {
         Command::Gallery(arguments) => return arguments.run(registry),
         Command::Simulate(arguments) => return arguments.run(registry),
         Command::Properties(arguments) => return listings::properties(&arguments, registry),
+        Command::Rules(arguments) => return listings::rules(&arguments, registry),
         Command::Variants(arguments) => return listings::variants(&arguments, registry),
         Command::Completions { shell } => return completions(shell, command_for(registry)),
     };

@@ -56,6 +56,13 @@ impl Expected {
 }
 
 impl Accepted {
+    /// The cause of a check of the mechanism that a file accepts by its name alone.
+    pub(crate) const ANY_CAUSE: &str = "";
+
+    pub(crate) fn accepts_any_cause(&self) -> bool {
+        self.cause == Self::ANY_CAUSE
+    }
+
     /// The sentence that says how a file accepts these harms.
     pub(crate) fn advice(pairs: &[Self]) -> String {
         let pairs: Vec<_> = pairs.iter().map(ToString::to_string).collect();
@@ -65,6 +72,9 @@ impl Accepted {
 
 impl fmt::Display for Accepted {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.accepts_any_cause() {
+            return formatter.write_str(&self.harm);
+        }
         write!(formatter, "{} because {}", self.harm, self.cause)
     }
 }

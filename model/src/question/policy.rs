@@ -127,6 +127,11 @@ impl Policy {
         self.untested.extend(other.untested);
     }
 
+    /// True if the user has given up this check of the mechanism.
+    pub(crate) fn accepts_any_cause(&self, property: &str) -> bool {
+        self.accepted.iter().any(|pair| pair.harm == property && pair.accepts_any_cause())
+    }
+
     pub(crate) fn needs_effect_of(&self, key: &str) -> bool {
         !self.untested.iter().any(|name| name.eq_ignore_ascii_case(key))
     }
@@ -134,7 +139,7 @@ impl Policy {
     pub(crate) fn judge(&self, harm: Harm<'_>) -> Ruling {
         let violation = match harm {
             Harm::Violation(violation) => violation,
-            Harm::Cost(pair) if self.accepted.contains(pair) => {
+            Harm::Cost(pair) if self.accepted.contains(pair) || self.accepts_any_cause(&pair.harm) => {
                 return Ruling { standing: Standing::Expected, fails: false };
             }
             Harm::Cost(_) => return Ruling { standing: Standing::Added, fails: true },
@@ -155,7 +160,7 @@ impl Policy {
         if self.promised.contains(&violation.property) {
             return Standing::Unmet;
         }
-        if violation.is_among(&self.accepted) {
+        if violation.is_among(&self.accepted) || self.accepts_any_cause(violation.property) {
             return Standing::Expected;
         }
         let is_expected = self.expects(violation);

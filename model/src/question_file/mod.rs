@@ -1,6 +1,7 @@
 //! The format of question files: their keys, their meaning, their printed form and their schema.
 
 mod copies;
+mod events;
 mod printing;
 mod schema;
 mod starter;
@@ -14,18 +15,19 @@ use fencepost_engine::program;
 use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::program::printable;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
-use fencepost_registry::{GENERAL, Registry};
+use fencepost_registry::{GENERAL, PropertyKind, Registry};
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
 
 use self::copies::{Version, is_outdated, repeats_a_bug};
+use self::events::expected_events;
 pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
 use crate::question::{Accepted, COST_NAMES, Expected, ExpectedVerdict};
 use crate::route::question_named;
-use crate::story::{Story, Timing, Written};
+use crate::story::{Demand, Story, Timing, Written};
 
 const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -60,8 +62,19 @@ fn even_if_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Wr
 #[derive(Clone, Default)]
 struct Entries {
     pairs: Pairs,
-    /// The keys that have no value.
-    empty: Vec<String>,
+    /// The same keys, with their values as the file has them.
+    values: Vec<(String, Value)>,
+}
+
+impl Entries {
+    fn value(&self, key: &str) -> Option<&str> {
+        self.pairs.iter().find(|(own, _)| own == key).map(|(_, value)| value.as_str())
+    }
+}
+
+/// The items of a value that is a list, or else that value.
+fn listed(value: &str) -> impl Iterator<Item = &str> {
+    value.trim_matches(['[', ']']).split(',').map(str::trim).filter(|item| !item.is_empty())
 }
 
 impl<'de> Deserialize<'de> for Entries {
@@ -82,8 +95,8 @@ impl<'de> Visitor<'de> for Entries {
             if self.pairs.iter().any(|(known, _)| *known == key) {
                 return Err(A::Error::custom(format!("duplicate key `{key}`")));
             }
-            self.empty.extend(value.is_null().then(|| key.clone()));
-            self.pairs.push((key, as_given(&value)));
+            self.pairs.push((key.clone(), as_given(&value)));
+            self.values.push((key, value));
         }
         Ok(self)
     }
@@ -161,8 +174,10 @@ impl ConfigFile {
         let timing = timing.or(self.timing).unwrap_or_default();
         let (mut story, config) = Story::new(steps, question, timing, registry)?;
         story.title = self.title();
-        let impossible = self.expect.iter().flat_map(|entries| &entries.pairs).find(|(key, _)| key == "impossible");
-        story.impossible = impossible.and_then(|(_, step)| step.parse().ok());
+        if let Some(expect) = &self.expect {
+            story.impossible = expect.value("impossible").and_then(|step| step.parse().ok());
+            story.events = expected_events(expect, &story, &config, registry)?;
+        }
         Ok((Some(story), config))
     }
 
@@ -170,9 +185,9 @@ impl ConfigFile {
     /// are not errors.
     pub(crate) fn warnings(&self, config: &ResolvedConfig, registry: &Registry) -> Vec<String> {
         let sections = || self.set.iter().chain(&self.rules);
-        let empty = sections().flat_map(|entries| &entries.empty);
+        let empty = sections().flat_map(|entries| &entries.values).filter(|(_, value)| value.is_null());
         let mut warnings: Vec<_> = empty
-            .map(|key| format!("`{key}` has no value, so it is `none`; write `none`, or delete the line"))
+            .map(|(key, _)| format!("`{key}` has no value, so it is `none`; write `none`, or delete the line"))
             .collect();
         warnings.extend(self.own_rules(registry).1.iter().map(|(key, value)| {
             format!(
@@ -220,12 +235,18 @@ impl ConfigFile {
                 continue;
             }
             if key == "untested" {
-                let keys = value.trim_matches(['[', ']']).split(',').map(str::trim);
-                expected.untested = keys.filter(|key| !key.is_empty()).map(str::to_owned).collect();
+                expected.untested = listed(value).map(str::to_owned).collect();
+                continue;
+            }
+            // The story has read these.
+            if key.parse::<Demand>().is_ok() {
+                if self.steps.is_none() {
+                    return Err(QuestionError::Invalid(format!("expect.{key} needs a story, which has `steps`")));
+                }
                 continue;
             }
             if key == "accepted" {
-                for pair in value.trim_matches(['[', ']']).split(',').map(str::trim).filter(|pair| !pair.is_empty()) {
+                for pair in listed(value) {
                     expected.accepted.extend(accepted(pair, config, registry)?);
                 }
                 continue;
@@ -267,11 +288,12 @@ impl ConfigFile {
     }
 }
 
-/// Reads `HARM because CAUSE`. One name can select several causes.
+/// Reads `HARM because CAUSE`, or the name of a check of the mechanism. One name can select several causes.
 fn accepted(pair: &str, config: &ResolvedConfig, registry: &Registry) -> Result<Vec<Accepted>, QuestionError> {
     let words: Vec<_> = pair.split_whitespace().collect();
     let (harm, cause) = match words[..] {
-        [harm, because, cause] if because.eq_ignore_ascii_case("because") => (harm, cause),
+        [harm] => (harm, None),
+        [harm, because, cause] if because.eq_ignore_ascii_case("because") => (harm, Some(cause)),
         _ => return Err(QuestionError::Invalid(format!("expect.accepted: `{pair}` is not `HARM because CAUSE`"))),
     };
     let harm = if let Some(name) = COST_NAMES.iter().find(|name| name.eq_ignore_ascii_case(harm)) {
@@ -281,6 +303,15 @@ fn accepted(pair: &str, config: &ResolvedConfig, registry: &Registry) -> Result<
         let unknown = |error| QuestionError::Invalid(format!("expect.accepted: {error}\nThe other harms are {others}"));
         let instance = &config.instance;
         instance.property_name(instance.properties()[instance.find_property(harm).map_err(unknown)?].id)
+    };
+    let Some(cause) = cause else {
+        if config.instance.property_kind(harm) == PropertyKind::Promise {
+            return Err(QuestionError::Invalid(format!(
+                "expect.accepted: `{pair}` is not `HARM because CAUSE`. Only a check of the mechanism needs no cause, and \
+                 {harm} harms clients"
+            )));
+        }
+        return Ok(vec![Accepted { harm: harm.to_owned(), cause: Accepted::ANY_CAUSE.to_owned() }]);
     };
     // A cause without a name goes by that of its property.
     let causes = if cause == harm { vec![harm.to_owned()] } else { causes::resolve(cause, config, registry)? };

@@ -4,17 +4,19 @@ use std::fmt::Write;
 
 use fencepost_bugs::design::{PRESENT, is_part_of};
 use fencepost_engine::keys::{About, text};
+use fencepost_engine::program;
 use fencepost_engine::protocol::Walks;
 use fencepost_fixtures::yaml;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, QuestionError, ResolvedConfig};
 use fencepost_registry::names::Name;
 use serde_json::{Value, json};
+use strum::VariantArray;
 
 use super::{BECAUSE, VERDICTS, VERSION, as_given, brings_a_bug_back};
 use crate::embedded::Starter;
 use crate::question::Expected;
-use crate::story::Story;
+use crate::story::{Demand, Story};
 
 type Pair = (String, String);
 
@@ -32,7 +34,8 @@ pub(crate) fn print(given: &Question, expected: &Expected, registry: &Registry) 
     let _ = writeln!(out, "configuration: {base}");
     out.push_str("# The values below come from this configuration. To check another one, print the file again.\n");
     let _ = writeln!(out, "printed_from: {base}\nprinted_by: {VERSION}");
-    for (section, lines) in [("set", bounds(given, &config)), ("rules", rules(given, &config, &start))] {
+    let of_rules = format!("# `{} rules {}` explains each value.\nrules", program(), config.protocol);
+    for (section, lines) in [("set", bounds(given, &config)), (&of_rules, rules(given, &config, &start))] {
         out.extend((!lines.is_empty()).then(|| format!("\n{section}:\n{lines}")));
     }
     out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");
@@ -42,6 +45,7 @@ pub(crate) fn print(given: &Question, expected: &Expected, registry: &Registry) 
     out.push_str("# With false, a setting that permits a loss switches the property off, and the check passes.\n");
     let _ = writeln!(out, "unconditional: {}\n\n# A property's verdict: {VERDICTS}.", given.unconditional);
     out.push_str("# `fails because CAUSE and CAUSE` accepts a failure only for those causes.\n");
+    out.push_str("# `accepted: [NAME]` lets a new mechanism break a property that only checks today's.\n");
     out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
     Ok(out + &expectations(&config, expected))
 }
@@ -125,7 +129,15 @@ pub(crate) fn print_story(story: &Story, config: &ResolvedConfig, expected: &Exp
     }
     let _ = writeln!(out, "unconditional: {unconditional}\ntiming: {}\nsteps:", story.timing);
     out.extend(story.lines().flat_map(|line| ["- ", line, "\n"]));
-    out + "expect:\n" + &expectations(config, expected)
+    out.push_str("expect:\n");
+    for demand in Demand::VARIANTS {
+        let events: Vec<_> = story.events.iter().filter(|event| event.demand == *demand).collect();
+        if !events.is_empty() {
+            let _ = writeln!(out, "  {demand}:");
+            out.extend(events.iter().map(|event| format!("  - {}\n", json!(event.text))));
+        }
+    }
+    out + &expectations(config, expected)
 }
 
 fn expectations(ResolvedConfig { instance, .. }: &ResolvedConfig, expected: &Expected) -> String {

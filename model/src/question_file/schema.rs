@@ -9,8 +9,9 @@ use fencepost_engine::keys::About;
 use fencepost_registry::config::{MAX_WALK_STEPS, QuestionError};
 use fencepost_registry::{Entry, ModelInstance, Registry};
 use serde_json::{Map, Value, json};
+use strum::VariantArray;
 
-use crate::story::{Vocabulary, vocabularies};
+use crate::story::{Demand, Vocabulary, vocabularies};
 
 /// The protocol's first configuration that also has its optional properties.
 pub(crate) fn with_all_properties(entry: &Entry) -> Option<&dyn ModelInstance> {
@@ -44,12 +45,14 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         let stuck = (config.model() == "consumer").then(|| ("consumer".to_owned(), json!({"const": "stuck"})));
         let lists =
             ["untested", "accepted"].map(|key| (key.to_owned(), json!({"type": "array", "items": {"type": "string"}})));
+        let demands = Demand::VARIANTS.iter().filter(|_| vocabulary.is_some());
+        let events = demands.map(|demand| (demand.to_string(), json!({"$ref": "#/$defs/events"})));
         protocols.push(json!({"title": config.protocol, "properties": {
             "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", instance.question().parts().protocol)},
             "set": mapping(key_schemas(&config.bounds)),
             "rules": rules,
             "steps": vocabulary.map_or(json!(false), Vocabulary::schema),
-            "expect": mapping(verdicts.chain(counts).chain(stuck).chain(lists).collect()),
+            "expect": mapping(verdicts.chain(counts).chain(stuck).chain(lists).chain(events).collect()),
         }}));
     }
     Ok(json!({
@@ -78,7 +81,11 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
             },
         },
         "anyOf": protocols,
-        "$defs": {"verdict": verdict},
+        "$defs": {"verdict": verdict, "events": {
+            "description": "Events of a story in the words of `show`, each with an optional `from step N` at its end",
+            "type": ["string", "array"],
+            "items": {"type": "string"},
+        }},
     }))
 }
 

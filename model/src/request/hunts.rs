@@ -128,7 +128,7 @@ impl AskedHunts<'_> {
         request.policy.expected = with_causes(&own, registry, self.limits).1;
         request.policy.untested = own.untested_in_a_hunt(registry, self.limits);
         request.policy.accepted.clone_from(&own.policy.accepted);
-        if own.expected.has_results() {
+        if own.expected.has_results() || own.story.as_ref().is_some_and(|story| !story.events.is_empty()) {
             self.check_expectations(own, &mut label)?;
         }
         Ok((request, label))

@@ -3,6 +3,7 @@
 use clap::Args;
 use fencepost_engine::keys::{About, text};
 use fencepost_engine::path::Indices;
+use fencepost_engine::timeline::Phrase;
 use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, Registry, RenderError};
 use serde_json::Value;
@@ -51,22 +52,32 @@ impl OwnSteps {
 /// Returns the index of the one action after `path` that `words` describe.
 fn choose(instance: &dyn ModelInstance, path: &Indices, words: &str, registry: &Registry) -> Result<usize, CliError> {
     let (actions, step) = (next_actions(instance, path)?, path.steps() + 1);
+    let extended = |index: usize| Indices([&path.0[..], &[index]].concat());
     // The explorer and `show` word a delivery differently, and a user can copy from either.
     let wordings = |(index, action): &(usize, String)| {
-        let mut all = vec![normalized(action)];
-        if let Some(timeline) = instance.timeline(&Indices([&path.0[..], &[*index]].concat())) {
-            all.extend([normalized(&timeline.frames[step].action), normalized(&timeline.headline(step))]);
+        let mut all = vec![action.clone()];
+        if let Some(timeline) = instance.timeline(&extended(*index)) {
+            all.extend([timeline.frames[step].action.clone(), timeline.headline(step)]);
         }
         all
     };
-    let (wanted, mut matching) = (normalized(words), actions.clone());
-    if let Ok(number) = wanted.parse::<usize>() {
+    let (wanted, mut matching) = (Phrase::new(words), actions.clone());
+    let number = wanted.as_str().parse::<usize>().ok();
+    if let Some(number) = number {
         matching.retain(|(index, _)| *index == number);
     } else {
-        matching.retain(|action| wordings(action).iter().any(|text| has_phrase(text, &wanted)));
+        matching.retain(|action| wanted.is_among(&wordings(action)));
         // One action's whole text can be a part of another's.
-        if matching.len() > 1 && matching.iter().any(|action| wordings(action).contains(&wanted)) {
-            matching.retain(|action| wordings(action).contains(&wanted));
+        let is_whole = |action: &(usize, String)| wordings(action).iter().any(|text| Phrase::new(text) == wanted);
+        if matching.len() > 1 && matching.iter().any(is_whole) {
+            matching.retain(is_whole);
+        }
+        // The words may be those of a step's effect.
+        if matching.is_empty() {
+            let has_effect = |(index, _): &&(usize, String)| {
+                instance.words_on(&extended(*index)).is_ok_and(|steps| wanted.is_among(&steps[step - 1]))
+            };
+            matching = actions.iter().filter(has_effect).cloned().collect();
         }
     }
     let problem = match &matching[..] {
@@ -80,12 +91,17 @@ fn choose(instance: &dyn ModelInstance, path: &Indices, words: &str, registry: &
             .map(|flags| format!("\nIt needs other bounds: add{flags}"));
         bounds.or_else(|| Some(format!("\nNote that {}.", instance.limit_after(path)?)))
     };
-    let advice = if matching.is_empty() && wanted.parse::<usize>().is_err() { advice() } else { None };
+    let advice = if matching.is_empty() && number.is_none() { advice() } else { None };
     Err(CliError::Invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))
 }
 
 /// The flags for one or two bounds with which the same steps run, and an action with these words can follow.
-fn allowing_bounds(instance: &dyn ModelInstance, path: &Indices, wanted: &str, registry: &Registry) -> Option<String> {
+fn allowing_bounds(
+    instance: &dyn ModelInstance,
+    path: &Indices,
+    wanted: &Phrase,
+    registry: &Registry,
+) -> Option<String> {
     let (question, script) = (instance.question().clone(), instance.script(path));
     let keys = registry.configure(&question).ok()?.bounds;
     let raised: Vec<_> =
@@ -99,7 +115,7 @@ fn allowing_bounds(instance: &dyn ModelInstance, path: &Indices, wanted: &str, r
         let other = registry.configure(&Question { bounds, ..question.clone() }).ok()?.instance;
         let repeated = Some(other.replayed(&script)).filter(|own| own.steps() == path.steps())?;
         let actions = other.next_actions(&repeated).ok()?;
-        actions.iter().find(|action| has_phrase(&format!("the {}", normalized(action)), wanted))?;
+        actions.iter().find(|action| wanted.is_in(&format!("the {action}")))?;
         Some(changes.iter().flat_map(|(key, value)| [" --set ", key, "=", value]).collect())
     })
 }
@@ -125,15 +141,4 @@ fn wider(key: &About) -> Vec<String> {
         },
     };
     values.iter().filter(|value| **value != key.value).map(text).collect()
-}
-
-fn normalized(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase()
-}
-
-/// Only whole words match, so "offset 1" is not in "offset 10".
-fn has_phrase(text: &str, phrase: &str) -> bool {
-    let splits_word =
-        |at: usize| text[..at].ends_with(char::is_alphanumeric) && text[at..].starts_with(char::is_alphanumeric);
-    !phrase.is_empty() && text.match_indices(phrase).any(|(at, _)| !splits_word(at) && !splits_word(at + phrase.len()))
 }

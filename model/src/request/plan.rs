@@ -1,5 +1,6 @@
 //! Resolves the arguments of `check` into its plan.
 
+use fencepost_engine::harness::LATEST_STARTER;
 use fencepost_engine::program;
 use fencepost_engine::protocol::Walks;
 use fencepost_registry::config::Question;
@@ -146,6 +147,12 @@ impl Asked<'_> {
     fn sort_glob(&self, given: &str, purpose: Purpose, sorted: &mut Sorted) -> Result<(), CliError> {
         let (registry, argument) = (self.registry, self.registry.unaliased(given));
         let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
+        if purpose == Purpose::QuestionFile
+            && let Some(name) = with_first_bounds(argument, registry)
+        {
+            sorted.names.push(name);
+            return Ok(());
+        }
         if self.overrides.change_keys()
             && registry.least_bounds(argument).is_ok_and(|name| registry.resolve(&name).is_ok())
         {
@@ -181,4 +188,12 @@ impl Asked<'_> {
         }
         Ok(())
     }
+}
+
+/// Completes a design with the bounds from which a first question starts. `None` if the argument is no design.
+fn with_first_bounds(argument: &str, registry: &Registry) -> Option<String> {
+    let (design, changes) = argument.split_at(argument.find(':').unwrap_or(argument.len()));
+    let least = registry.least_bounds(design).ok()?;
+    let mut names = [format!("{design}/{LATEST_STARTER}"), least].into_iter();
+    names.find(|name| registry.resolve(name).is_ok()).map(|name| name + changes)
 }

@@ -18,7 +18,7 @@ use crate::explorer::own::PlainRun;
 use crate::question;
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
-use crate::story::{Story, StoryResult};
+use crate::story::{EventResult, Story, StoryResult};
 use crate::terminal::warn;
 
 pub(crate) struct Scenario {
@@ -101,11 +101,15 @@ impl Scenario {
     ) -> Result<Self, CliError> {
         let (instance, properties) = (&check.config.instance, check.config.instance.properties());
         let wanted = violates.map(|name| instance.find_property(name)).transpose()?;
-        let StoryResult { played, impossible, limit, stall, warnings } = story.tell(instance.as_ref(), &search.limits);
+        let StoryResult { played, impossible, limit, events, stall, warnings } =
+            story.tell(instance.as_ref(), &search.limits);
         for warning in warnings.into_iter().chain(stall) {
             warn(&warning);
         }
-        let is_found = wanted.map_or(!played.violations.is_empty(), |index| played.violations.contains_key(&index));
+        // An event is what the file asks about, so its run comes before that of a violation.
+        let unmet = events.iter().find(|one| one.counterexample().is_some()).filter(|_| wanted.is_none());
+        let has_failure = unmet.is_some() || !played.violations.is_empty();
+        let is_found = wanted.map_or(has_failure, |index| played.violations.contains_key(&index));
         if let Some(cut) = played.counted.cut.filter(|_| !is_found) {
             return Err(CliError::Undecided {
                 property: "the story".to_owned(),
@@ -116,10 +120,12 @@ impl Scenario {
         let worst = played.violations.iter().min_by_key(|(index, _)| {
             (Some(**index) != wanted, harm_rank(check.config.model(), properties[**index].id))
         });
-        let run = worst.map_or(&played.calm, |(_, run)| run);
+        let worst = worst.filter(|_| unmet.is_none());
+        let run = unmet.and_then(EventResult::counterexample).or(worst.map(|(_, run)| run)).unwrap_or(&played.calm);
         let mut scenario = Self::new(Arc::clone(instance), run.path.clone());
         (scenario.title, scenario.headings) = (story.title.clone(), story.headings(run));
         scenario.property = worst.map(|(index, _)| properties[*index].id);
+        scenario.notes.extend(events.iter().map(|one| one.text.clone()));
         let shown = instance.timeline(&run.path).expect("the search found this path");
         let others =
             played.violations.keys().map(|index| properties[*index].id).filter(|id| shown.verdict(id).is_none());

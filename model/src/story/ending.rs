@@ -10,7 +10,7 @@ use indexmap::IndexSet;
 
 use super::schedule::Play;
 use super::syntax::{Kind, Step};
-use super::{Story, Timing};
+use super::{EventResult, Story, Timing};
 
 const UNDECIDED: &str = "The story was not told to its end, so this says nothing about Kafka.";
 
@@ -21,6 +21,8 @@ pub struct StoryResult {
     pub impossible: Option<Impossible>,
     /// The limit that kept some run from taking a step. Only the violations are then results.
     pub limit: Option<Impossible>,
+    /// One for each of the story's expected events.
+    pub events: Vec<EventResult>,
     /// Why the consumer does not read on after the last step.
     pub(crate) stall: Option<String>,
     /// The steps that had no effect, the work that was left, and the properties that were not checked.
@@ -40,11 +42,14 @@ pub struct Impossible {
 
 impl Story {
     pub fn tell(&self, instance: &dyn ModelInstance, limits: &Limits) -> StoryResult {
-        let (Play { played, used_holds, .. }, waits) = self.search(instance, limits);
+        let (mut play, waits) = self.search(instance, limits);
+        let played = &play.played;
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));
-        let limit = limit.or_else(|| self.at_replica_order(played.stuck?, instance, &played));
-        let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, instance, &played));
+        let limit = limit.or_else(|| self.at_replica_order(played.stuck?, instance, played));
+        let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, instance, played));
+        let events = self.judge_events(instance, limits, &mut play, limit.is_some());
+        let Play { played, used_holds, .. } = play;
         let (mut warnings, mut stall) = ([self.warnings.clone(), waits].concat(), None);
         if played.counted.cut.is_none() && limit.is_none() {
             warnings.extend(self.idle_holds(&played, &used_holds));
@@ -59,7 +64,7 @@ impl Story {
                 None => {}
             }
         }
-        StoryResult { played, impossible, limit, stall, warnings }
+        StoryResult { played, impossible, limit, events, stall, warnings }
     }
 
     fn step_named(&self, index: usize) -> String {

@@ -10,17 +10,21 @@
 //! | `waits` | which wait a stuck story goes without |
 //! | `coverage` | the delays that `timing: any` leaves out, and the features that a release lacks |
 //! | `ending` | why a story stops early, and the input that had no effect |
+//! | `events` | the events that a story requires or forbids |
+//! | `wording` | refuses an event whose words the model does not use |
 //! | `shipped` | the stories of the KIPs |
 
 mod bounds;
 mod coverage;
 pub(crate) mod ending;
+mod events;
 mod room;
 mod schedule;
 mod shipped;
 mod syntax;
 pub(crate) mod vocabulary;
 mod waits;
+mod wording;
 
 use std::sync::Arc;
 
@@ -34,6 +38,7 @@ use serde::Deserialize;
 use self::bounds::Needs;
 pub(crate) use self::coverage::LeftOut;
 pub(crate) use self::ending::{Impossible, StoryResult};
+pub use self::events::{Demand, EventOutcome, EventResult, ExpectedEvent};
 pub(crate) use self::shipped::{shipped, stories_of};
 use self::syntax::Step;
 pub(crate) use self::syntax::Written;
@@ -61,6 +66,8 @@ pub struct Story {
     pub(crate) timing: Timing,
     /// The number of the step that the file expects to be impossible.
     pub(crate) impossible: Option<usize>,
+    /// The events that the file requires or forbids.
+    pub events: Vec<ExpectedEvent>,
     /// The question without the derived bounds.
     pub(crate) given: Question,
     pub(crate) protocol: &'static str,
@@ -111,7 +118,8 @@ impl Story {
     /// The same steps with another timing, which needs bounds of its own.
     pub fn with_timing(&self, timing: Timing, registry: &Registry) -> Result<(Self, ResolvedConfig), QuestionError> {
         let base = configured(&self.given, Vec::new(), registry)?;
-        Self::of_steps(self.steps.clone(), self.given.clone(), &base, timing, registry)
+        let (story, config) = Self::of_steps(self.steps.clone(), self.given.clone(), &base, timing, registry)?;
+        Ok((Self { events: self.events.clone(), ..story }, config))
     }
 
     /// `base` is the configuration without the user's bounds.
@@ -166,6 +174,7 @@ impl Story {
             title,
             timing,
             impossible: None,
+            events: Vec::new(),
             given,
             protocol,
             bounds,

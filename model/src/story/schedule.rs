@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use fencepost_bugs::KafkaRelease;
 use fencepost_engine::limits::Limits;
-use fencepost_engine::plot::{Line, Played, Plot, Turn};
+use fencepost_engine::plot::{Line, Played, Plot, Sought, Turn};
 use fencepost_engine::verbs::Move;
 use fencepost_registry::ModelInstance;
 
@@ -63,6 +63,28 @@ impl Story {
     /// Plays the story without the waits in `ended`, and without the events of the lines in `skipped`.
     pub(super) fn play_once(
         &self,
+        designs: (&dyn ModelInstance, Option<&dyn ModelInstance>),
+        limits: &Limits,
+        ended: Vec<Ended>,
+        skipped: &Range<usize>,
+    ) -> Play {
+        self.play_for(&[], designs, limits, ended, skipped)
+    }
+
+    /// Plays the story without the waits in `ended`, and looks for these words in each step.
+    pub(super) fn seek(
+        &self,
+        instance: &dyn ModelInstance,
+        limits: &Limits,
+        ended: Vec<Ended>,
+        sought: &[Sought],
+    ) -> Played {
+        self.play_for(sought, (instance, None), limits, ended, &(0..0)).played
+    }
+
+    fn play_for(
+        &self,
+        sought: &[Sought],
         (instance, baseline): (&dyn ModelInstance, Option<&dyn ModelInstance>),
         limits: &Limits,
         ended: Vec<Ended>,
@@ -90,6 +112,7 @@ impl Story {
                 oldest.is_some_and(|oldest| oldest < KafkaRelease::named(name).expect("a known release"))
             },
             baseline: baseline.map(fencepost_registry::ComparedInstance::protocol),
+            sought,
         };
         let played = instance.play(&plot, limits);
         let (used_holds, waits) = (schedule.used_holds.take(), schedule.waits.take());

@@ -76,15 +76,9 @@ impl Plays<'_> {
         self.story.play_once((self.instance, self.baseline), self.limits, ended, &(0..0))
     }
 
-    /// After the stuck line, a routine step waits again for its later line. The story does not say that it must, so the
-    /// violations also count that need the step before that line.
     fn add_violations_without_waits(&self, Play { played, ended, .. }: &mut Play) {
-        let to_its_line = |one: &Ended| Ended { stuck: if one.is_election { one.stuck } else { one.line - 1 }, ..*one };
-        let longer: Vec<_> = ended.iter().map(to_its_line).collect();
-        if longer == *ended {
-            return;
-        }
-        let other = self.without([&ended[..], &longer].concat()).played;
+        let Some(ended) = without_later_waits(ended) else { return };
+        let other = self.without(ended).played;
         played.differs |= other.differs;
         played.counted.failed |= other.counted.failed;
         played.counted.applied |= other.counted.applied;
@@ -161,6 +155,14 @@ impl Plays<'_> {
             && (line == stuck + 1 || !once(&other.ended, stuck + 1..line).passes(line))
             && once(&play.ended, stuck..stuck + 1).played.stuck != Some(line)
     }
+}
+
+/// After the stuck line, a routine step waits again for its later line. The story does not say that it must, so the
+/// violations also count that need the step before that line. Returns the waits that such a play leaves out, if it differs.
+pub(super) fn without_later_waits(ended: &[Ended]) -> Option<Vec<Ended>> {
+    let to_its_line = |one: &Ended| Ended { stuck: if one.is_election { one.stuck } else { one.line - 1 }, ..*one };
+    let longer: Vec<_> = ended.iter().map(to_its_line).collect();
+    (longer != ended).then(|| [ended, &longer].concat())
 }
 
 fn across(play: &Play, stuck: usize) -> impl Iterator<Item = Wait> {

@@ -70,7 +70,7 @@ fn a_transaction_that_a_hidden_divergence_leaves_open_is_known_in_tiering() {
     let general = "tiering/fixed/general:writes=2:transactional=1:elections=1";
     // The second case remains with the fix.
     for bounds in ["shrinks=1:deletions=1:rule.discards_unchecked_log=false", "outside=1:unclean=true:deletions=2"] {
-        let found = cause(&Folder::new(), &format!("{general}:{bounds}"), "replicas-have-same-producers");
+        let found = cause(&Folder::new(), &format!("{general}:{bounds}"), "open-transaction-hidden");
         assert_eq!(found, "log-start-hides-divergence", "{bounds}");
     }
 }

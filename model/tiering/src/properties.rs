@@ -11,6 +11,9 @@ use super::violations::{
 };
 use fencepost_engine::protocol::Claim;
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] = &["T6", "T7", "T8", "T9"];
+
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("T1", "committed-record-readable"),
     ("T2", "log-start-justified"),
@@ -23,6 +26,7 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("T9", "closed-segments-uploaded"),
     ("T10", "old-segments-expire"),
     ("T11", "leader-follows-requests"),
+    ("T12", "open-transaction-hidden"),
 ];
 
 /// The bit of `leader-follows-requests` among the violations of a step.
@@ -73,13 +77,9 @@ pub(crate) static CLAIMS: &[Claim<Tiering>] = &[
     },
     Claim {
         id: "T7",
-        statement: "each replica knows the open transaction, and a read_committed fetch stops exactly there",
+        statement: "each replica's producer state has the open transaction of its log",
         assumption: "",
-        holds: |world, state| {
-            wrong_producer_state(&state.actors)
-                .or_else(|| wrong_isolation(&state.actors, world.protocol.setting()))
-                .is_none()
-        },
+        holds: |_, state| wrong_producer_state(&state.actors).is_none(),
         applies: |_, state| state.actors.leader_log().open().is_some(),
     },
     Claim {
@@ -113,6 +113,13 @@ pub(crate) static CLAIMS: &[Claim<Tiering>] = &[
             state.violated & T11 == 0 && unacknowledged_record(&state.actors, world.protocol.setting()).is_none()
         },
         applies: |_, state| state.actors.leader_log().end() > 0,
+    },
+    Claim {
+        id: "T12",
+        statement: "a read_committed fetch stops exactly at the open transaction",
+        assumption: "",
+        holds: |world, state| wrong_isolation(&state.actors, world.protocol.setting()).is_none(),
+        applies: |_, state| state.actors.leader_log().open().is_some(),
     },
 ];
 

@@ -298,6 +298,7 @@ impl Module for AsyncIsr {
         ("TypeOkFixed", "async-isr-fixed-types-ok"),
         ("ValidHighWatermark", "async-isr-watermark-valid"),
     ];
+    const MECHANISM_CHECKS: &'static [&'static str] = &["TypeOk", "TypeOkFixed", "ValidHighWatermark"];
 
     fn initial(&self) -> State {
         let start = Versioned::new(self.all(), 0);

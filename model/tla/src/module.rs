@@ -33,6 +33,8 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
     const CLAIMS: &'static [Claim<Tla<Self>>];
     /// See [`Protocol::PROPERTY_NAMES`].
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
+    /// See [`Protocol::MECHANISM_CHECKS`].
+    const MECHANISM_CHECKS: &'static [&'static str] = &[];
 
     /// Returns the state that satisfies `Init`.
     fn initial(&self) -> Self::State;
@@ -123,6 +125,7 @@ impl<M: Module> Protocol for Tla<M> {
 
     const NAME: &'static str = M::NAME;
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = M::PROPERTY_NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = M::MECHANISM_CHECKS;
 
     fn actors(&self) -> &[Everything<M>] {
         &self.actors

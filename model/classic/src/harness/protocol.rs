@@ -28,6 +28,7 @@ impl Protocol for Classic {
 
     const NAME: &'static str = "classic";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
 
     fn actors(&self) -> &[Node] {
         &self.nodes

@@ -8,7 +8,7 @@ mod offsets;
 use super::consumer::{Consumer, Status};
 use super::coordinator::{Coordinator, Effects, Input};
 use super::message::{Assignment, Choice, Error, Msg, Request, Response, Timer};
-use super::properties::{FOLLOWED, UNCHANGED, step_violations};
+use super::properties::{FOLLOWED, REBALANCED, UNCHANGED, step_violations};
 use super::setting::Setting;
 use super::words::words;
 use super::{Classic, State, input_of};
@@ -52,13 +52,23 @@ pub(crate) fn judge(setting: &Setting, state: &WorldState<Classic>, action: &Act
     let step = Step { setting, before, input, effects: &effects, after: &after };
     step.check_responses(&mut found);
     if let Some(error) = effects.error {
-        require!(found, UNCHANGED, *before == after, "The request fails with {error}, but the group has changed.");
+        let property = if looks_the_same(before, &after) { REBALANCED } else { UNCHANGED };
+        require!(found, property, *before == after, "The request fails with {error}, but the group has changed.");
     } else {
         step.check_offsets(&mut found);
         step.check_members(&mut found);
         step.check_generation(&mut found);
     }
     (step_violations(before, input, &effects, &after), found)
+}
+
+/// True if no response would differ in the group's state, generation, members, assignment or offsets.
+fn looks_the_same(group: &Coordinator, other: &Coordinator) -> bool {
+    let facts = |one: &Coordinator| (one.phase, one.generation);
+    facts(group) == facts(other)
+        && group.members.iter().map(|member| member.id).eq(other.members.iter().map(|member| member.id))
+        && group.assignment == other.assignment
+        && group.offsets == other.offsets
 }
 
 /// Checks `client-follows-responses` (S19).

@@ -69,6 +69,9 @@ pub enum Event {
     StableOffsetAhead,
     /// The cleaner removes the batch that ends at the last stable offset, while the high watermark is above it.
     LastStableBatchRemoved,
+    /// The cleaner removes a tombstone at a delete horizon that was set before `delete.retention.ms` was raised, and the
+    /// higher value would have kept it.
+    HorizonOutdated,
 }
 
 impl Compaction {
@@ -162,6 +165,7 @@ impl Eventful for Compaction {
         let is_rewritten = matches!(timer, Timer::Clean { .. } | Timer::CleanGroup | Timer::Crash { .. });
         let is_removed = is_rewritten && stable < old.log.high && reaches_stable(old) && !reaches_stable(new);
         marks.add_if(is_removed, Event::LastStableBatchRemoved);
+        marks.add_if(self.obeys_outdated_horizon(walk, old, new), Event::HorizonOutdated);
         let has_ended = old.round.is_some() && new.round.is_none();
         marks.add_if(has_ended && *timer != Timer::FinishRound, Event::RoundInterrupted);
         marks.add_if(old.round.is_some() && *timer == Timer::Tick, Event::SlowRound);
@@ -186,6 +190,21 @@ impl Eventful for Compaction {
 }
 
 impl Compaction {
+    fn obeys_outdated_horizon(&self, walk: &Walk<Self>, old: &Broker, new: &Broker) -> bool {
+        let initial = self.setting.bounds.retention;
+        let raise = old.world.retention.saturating_sub(initial);
+        let mut leaders = walk.iter().map(|(state, _)| &state.actors.broker);
+        let Some(before_raise) = leaders.rfind(|broker| broker.world.retention == initial) else { return false };
+        let has_tombstone = |broker: &Broker, base: u8| {
+            broker.log.batches.iter().any(|batch| batch.base == base && batch.has_tombstone())
+        };
+        before_raise.log.batches.iter().any(|batch| {
+            let is_early =
+                batch.horizon != 0 && (batch.horizon..batch.horizon.saturating_add(raise)).contains(&old.clock);
+            is_early && has_tombstone(old, batch.base) && !has_tombstone(new, batch.base)
+        })
+    }
+
     fn in_log(&self, broker: &Broker, marks: &mut Marks<Event>) {
         let (setting, log, clock) = (&self.setting, &broker.log, broker.clock);
         let (from, bound) = round::bounds_of(setting, log, clock, &mut Labels::default());

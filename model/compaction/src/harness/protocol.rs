@@ -29,6 +29,7 @@ impl Protocol for Compaction {
 
     const NAME: &'static str = "compaction";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
     const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
     const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 

@@ -78,6 +78,10 @@ impl Broker {
         }
         if setting.bounds.reader.is_some() {
             for key in 0..setting.bounds.keys {
+                let is_removed = dead[usize::from(key)] != self.truth.dead[usize::from(key)];
+                if is_removed && self.world.retention > setting.bounds.retention {
+                    self.truth.raised |= 1 << key;
+                }
                 let Some(deleted) = self.truth.deleted_at(&self.log, key) else { continue };
                 let older = |log: &Log| {
                     let of_key = |batch: &Batch| batch.keyed().any(|(_, record)| record.key == key);

@@ -65,7 +65,7 @@ pub(super) fn removed_tombstone(_: &Model, state: &State) -> bool {
 pub(super) fn removed_unread_tombstone(world: &Model, state: &State) -> bool {
     let (broker, reader) = (&state.actors.broker, &state.actors.reader);
     let unread = |dead: u8| dead > reader.at.max(broker.log.start);
-    world.protocol.setting.bounds.retention > 0
+    (world.protocol.setting.bounds.retention > 0 || broker.truth.raised != 0)
         && reader.view.iter().zip(broker.truth.dead).any(|(view, dead)| view.offset != 0 && unread(dead))
 }
 

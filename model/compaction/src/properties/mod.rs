@@ -54,6 +54,10 @@ fn producers_are_restored(world: &World<Compaction>, state: &State, sequence: bo
     RELOADED.excuses(world, state) || state.actors.brokers().all(|one| replays(world, one, sequence, skips_deleted))
 }
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] =
+    &["S5", "S6", "S7", "S8", "S9", "S11", "S12", "S13", "S14", "S15", "S17", "S18", "L1", "L2", "L3", "L4", "L5"];
+
 /// The descriptive name of each property.
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S1", "latest-value-kept"),
@@ -108,14 +112,14 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {
         id: "S3",
         statement: "a consumer that reads a value and reaches its tombstone's offset within the retention time sees the tombstone or a newer record",
-        assumption: "delete.retention.ms was not lowered; the retention time is delete.retention.ms minus the time from the start of the cleaning round to the swap that removed the value",
+        assumption: "delete.retention.ms was not lowered; the retention time is its value at the tombstone's removal, minus the time from the start of the cleaning round to the swap that removed the value",
         holds: |world, state| LOWERED.excuses(world, state) || state.violated & bit::S3 == 0,
         applies: |world, state| !LOWERED.excuses(world, state) && antecedents::removed_unread_tombstone(world, state),
     },
     Claim {
         id: "S3'",
         statement: "a consumer that reads a value and reaches its tombstone's offset within the full delete.retention.ms sees the tombstone or a newer record",
-        assumption: "delete.retention.ms was not lowered",
+        assumption: "delete.retention.ms was not lowered; its value at the tombstone's removal counts",
         holds: |world, state| LOWERED.excuses(world, state) || state.violated & bit::S3_FULL == 0,
         applies: |world, state| !LOWERED.excuses(world, state) && antecedents::removed_unread_tombstone(world, state),
     },

@@ -30,10 +30,13 @@ pub fn step_violations(protocol: &Compaction, before: &State, action: &ActionOf<
             continue;
         }
         let waited = time - view.time;
-        if waited < setting.bounds.retention {
+        // A value that is set after the removal cannot bring the tombstone back.
+        let is_raised = broker.truth.raised >> key & 1 == 1;
+        let retention = if is_raised { broker.world.retention } else { setting.bounds.retention };
+        if waited < retention {
             violated |= bit::S3_FULL;
         }
-        if waited + broker.truth.slack[usize::from(key)] < setting.bounds.retention {
+        if waited + broker.truth.slack[usize::from(key)] < retention {
             violated |= bit::S3;
         }
     }

@@ -28,7 +28,7 @@ fn a_wrong_fetch_response_is_noticed() {
     at_broker(
         "start.read=1:follows=1",
         &[
-            Violates(SuccessForError, "response-matches-log", |before, _, output, _| {
+            Violates(SuccessForError, "broker-checks-epochs", |before, _, output, _| {
                 if let [Msg::FetchReply(way, _, fetched @ Fetched::Error(_))] = &mut output.sends[..] {
                     let one = before.broker(way.broker);
                     *fetched =
@@ -65,7 +65,7 @@ fn a_wrong_end_offset_is_noticed() {
     at_broker(
         "start.read=2:late_hearing=true",
         &[
-            Violates(SuccessForError, "response-matches-log", |before, _, output, _| {
+            Violates(SuccessForError, "broker-checks-epochs", |before, _, output, _| {
                 if let [Msg::EpochEndReply(way, _, _, answer @ Err(_))] = &mut output.sends[..] {
                     let log = before.broker(way.broker).log;
                     *answer = Ok((EpochEnd { epoch: 0, end: log.end() }, Logs { own: log, last: log }));
@@ -96,7 +96,7 @@ fn a_wrong_listed_offset_is_noticed() {
     at_broker(
         "reset=latest:late_hearing=true",
         &[
-            Violates(SuccessForError, "response-matches-log", |before, _, output, _| {
+            Violates(SuccessForError, "broker-checks-epochs", |before, _, output, _| {
                 if let [Msg::ListOffsetsReply(way, .., answer @ Err(_))] = &mut output.sends[..] {
                     *answer = Ok((before.broker(way.broker).high, 0));
                 }
@@ -171,7 +171,7 @@ fn a_wrong_seek_commit_or_restart_is_noticed() {
                     after.committed.0 -= 1;
                 }
             }),
-            Violates(DroppedElement, "position-follows-calls", |_, input, _, after| {
+            Violates(DroppedElement, "requests-carry-epochs", |_, input, _, after| {
                 if let Input::Timer(Timer::Restart) = input {
                     after.position.epoch = UNDEFINED;
                 }

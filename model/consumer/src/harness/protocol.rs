@@ -25,6 +25,7 @@ impl Protocol for Consumer {
 
     const NAME: &'static str = "consumer";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
     const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
 
     fn actors(&self) -> &[Actor] {

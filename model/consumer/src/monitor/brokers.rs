@@ -1,10 +1,13 @@
-//! Checks `response-matches-log` (P5-broker). It reads a broker's records, and not its epoch cache.
+//! Checks a broker's responses. It reads the broker's records, and not its epoch cache.
+//!
+//! `response-matches-log` (P5-broker) requires that a response is true. `broker-checks-epochs` (P5-fenced) requires that it
+//! is the one that KIP-320 chooses among the true ones.
 
 use crate::broker::Broker;
 use crate::cluster::Cluster;
 use crate::log::{Epoch, EpochEnd, Kind, Offset, Record, UNDEFINED};
-use crate::message::{Fetch, Fetched, Msg, NOBODY, Refusal, Spec};
-use crate::properties::BROKER;
+use crate::message::{Fetch, Fetched, Msg, NOBODY, Position, Refusal, Spec};
+use crate::properties::{BROKER, FENCED};
 use crate::{Setting, words};
 use fencepost_engine::parts::breaches::{Breaches, require};
 
@@ -29,45 +32,63 @@ fn check_response(setting: &Setting, cluster: &Cluster, request: Msg, sent: &[Ms
             request == Msg::Fetch(way, fetch) && is_fetch_true(setting, (id, broker), fetch, fetched)
         }
         Msg::EpochEndReply(way, purpose, position, answer) => {
-            let current = if setting.fenced() { position.leader_epoch } else { UNDEFINED };
-            request == Msg::EpochEnd(way, purpose, position)
-                && is_role_true(broker, current, broker.leads, answer.err())
-                && answer
-                    .ok()
-                    .is_none_or(|(at, logs)| logs.own == broker.log && is_end_true(setting, broker, position.epoch, at))
+            let is_right = match answer {
+                Ok((at, logs)) => logs.own == broker.log && is_end_true(setting, broker, position.epoch, at),
+                Err(error) => is_error_true(broker, validated_epoch(setting, position), broker.leads, error),
+            };
+            request == Msg::EpochEnd(way, purpose, position) && is_right
         }
         Msg::ListOffsetsReply(way, spec, current, answer) => {
-            request == Msg::ListOffsets(way, spec, current)
-                && is_role_true(
-                    broker,
-                    current,
-                    broker.leads,
-                    answer.err().filter(|error| *error != Refusal::OffsetNotAvailable),
-                )
-                && is_listed_true(setting, broker, spec, answer)
+            let is_right = match answer {
+                Ok(_) | Err(Refusal::OffsetNotAvailable) => is_listed_true(setting, broker, spec, answer),
+                Err(error) => is_error_true(broker, current, broker.leads, error),
+            };
+            request == Msg::ListOffsets(way, spec, current) && is_right
         }
         _ => false,
     };
+    let is_chosen = match response {
+        Msg::FetchReply(_, fetch, fetched) => is_fetch_chosen(setting, (id, broker), fetch, fetched),
+        Msg::EpochEndReply(_, _, position, Ok(_)) => {
+            may_serve(broker, validated_epoch(setting, position), broker.leads)
+        }
+        Msg::ListOffsetsReply(_, _, current, Ok(_) | Err(Refusal::OffsetNotAvailable)) => {
+            may_serve(broker, current, broker.leads)
+        }
+        _ => true,
+    };
     let Broker { log, high, leader_epoch, .. } = broker;
-    require!(
-        found,
-        BROKER,
-        is_true,
-        "{} is in epoch {leader_epoch}, with log end {} and high watermark {high}. It can send a response that does not match its log or role: {}.",
-        words::broker(id),
-        log.end(),
-        words::message(&response)
-    );
+    for (property, is_kept, fault) in
+        [(BROKER, is_true, "does not match its log or role"), (FENCED, is_chosen, "KIP-320 does not give that request")]
+    {
+        require!(
+            found,
+            property,
+            is_kept,
+            "{} is in epoch {leader_epoch}, with log end {} and high watermark {high}. It can send a response that {fault}: {}.",
+            words::broker(id),
+            log.end(),
+            words::message(&response)
+        );
+    }
 }
 
-/// A broker serves only requests for its own epoch and role, and says truly why it rejects the others.
-fn is_role_true(broker: &Broker, current: Epoch, serves: bool, error: Option<Refusal>) -> bool {
+/// The current leader epoch in the request that validates this position.
+fn validated_epoch(setting: &Setting, position: Position) -> Epoch {
+    if setting.fenced() { position.leader_epoch } else { UNDEFINED }
+}
+
+/// A broker serves only requests for its own epoch and role.
+fn may_serve(broker: &Broker, current: Epoch, has_role: bool) -> bool {
+    has_role && [UNDEFINED, broker.leader_epoch].contains(&current)
+}
+
+fn is_error_true(broker: &Broker, current: Epoch, has_role: bool, error: Refusal) -> bool {
     match error {
-        None => serves && [UNDEFINED, broker.leader_epoch].contains(&current),
-        Some(Refusal::FencedLeaderEpoch) => (0..broker.leader_epoch).contains(&current),
-        Some(Refusal::UnknownLeaderEpoch) => current > broker.leader_epoch,
-        Some(Refusal::NotLeaderOrFollower) => !serves,
-        Some(_) => false,
+        Refusal::FencedLeaderEpoch => (0..broker.leader_epoch).contains(&current),
+        Refusal::UnknownLeaderEpoch => current > broker.leader_epoch,
+        Refusal::NotLeaderOrFollower => !has_role,
+        _ => false,
     }
 }
 
@@ -86,30 +107,45 @@ fn end_of(broker: &Broker, epoch: Epoch) -> Offset {
     broker.log.iter().find(|(_, record)| record.epoch() > epoch).map_or(broker.log.end(), |(offset, _)| offset)
 }
 
+fn serves_fetches(setting: &Setting, (id, broker): (u8, &Broker)) -> bool {
+    broker.leads || id == setting.bounds.preferred
+}
+
 fn is_fetch_true(setting: &Setting, (id, broker): (u8, &Broker), fetch: Fetch, fetched: Fetched) -> bool {
-    let serves = broker.leads || id == setting.bounds.preferred;
     let has_topic = [NOBODY, broker.topic].contains(&fetch.topic);
-    let may_answer = has_topic && is_role_true(broker, fetch.leader_epoch, serves, None);
     let is_in_range = fetch.offset <= broker.log.end();
     match fetched {
         Fetched::Records { log, high, to, ghost } => {
             let is_own = (log, high, ghost) == (broker.log, broker.high, (broker.topic, broker.leader_epoch));
-            may_answer && is_in_range && is_own && to == readable_end(setting, broker)
+            let end = readable_end(setting, broker);
+            // A response may stop early, but the consumer must advance.
+            has_topic && is_in_range && is_own && (to == end || (fetch.offset + 1..end).contains(&to))
         }
-        Fetched::Preferred(replica) => {
-            may_answer
-                && is_in_range
-                && broker.leads
-                && replica == setting.bounds.preferred
-                && ![id, NOBODY].contains(&replica)
-        }
+        Fetched::Preferred(replica) => has_topic && ![id, NOBODY].contains(&replica),
         Fetched::Error(Refusal::UnknownTopicId) => !has_topic,
-        Fetched::Error(Refusal::OffsetOutOfRange) => may_answer && !is_in_range,
+        Fetched::Error(Refusal::OffsetOutOfRange) => has_topic && !is_in_range,
         Fetched::Error(Refusal::LogTruncation) => {
-            may_answer && fetch.last_epoch != UNDEFINED && end_of(broker, fetch.last_epoch) < fetch.offset
+            let is_last = |record: Record| record.epoch() == fetch.last_epoch;
+            let has_position = fetch.offset == 0 || broker.log.get(fetch.offset - 1).is_some_and(is_last);
+            has_topic && fetch.last_epoch != UNDEFINED && !has_position
         }
         Fetched::Error(Refusal::UnknownLeaderEpoch) if fetch.last_epoch > broker.leader_epoch => true,
-        Fetched::Error(error) => is_role_true(broker, fetch.leader_epoch, serves, Some(error)),
+        Fetched::Error(error) => {
+            is_error_true(broker, fetch.leader_epoch, serves_fetches(setting, (id, broker)), error)
+        }
+    }
+}
+
+fn is_fetch_chosen(setting: &Setting, (id, broker): (u8, &Broker), fetch: Fetch, fetched: Fetched) -> bool {
+    let may_answer = may_serve(broker, fetch.leader_epoch, serves_fetches(setting, (id, broker)));
+    match fetched {
+        Fetched::Records { to, .. } => may_answer && to == readable_end(setting, broker),
+        Fetched::Preferred(replica) => {
+            may_answer && fetch.offset <= broker.log.end() && broker.leads && replica == setting.bounds.preferred
+        }
+        Fetched::Error(Refusal::OffsetOutOfRange) => may_answer,
+        Fetched::Error(Refusal::LogTruncation) => may_answer && end_of(broker, fetch.last_epoch) < fetch.offset,
+        Fetched::Error(_) => true,
     }
 }
 

@@ -1,5 +1,5 @@
-//! Checks `poll-returns-fetched` (P5-poll), `position-follows-calls` (P5-position), `consumer-keeps-fetching` (P7e), and the
-//! divergent offset for `truncation-throws` (P5-exception).
+//! Checks `poll-returns-fetched` (P5-poll), `position-follows-calls` (P5-position), `consumer-keeps-fetching` (P7e),
+//! `requests-carry-epochs` (P5-epochs), and the divergent offset for `truncation-throws` (P5-exception).
 
 use fencepost_terms::variants::Detection;
 
@@ -9,7 +9,7 @@ use crate::budget::Budget;
 use crate::client::{State, Thrown};
 use crate::log::{Epoch, EpochEnd, Offset, UNDEFINED};
 use crate::message::{Fetched, Input, Msg, NOBODY, Purpose, Refusal, Spec, Target, Timer};
-use crate::properties::{EXCEPTION, POLL, POSITION, PROGRESS};
+use crate::properties::{EPOCHS, EXCEPTION, POLL, POSITION, PROGRESS};
 use fencepost_engine::parts::breaches::{Breaches, require};
 
 impl Step<'_> {
@@ -102,7 +102,7 @@ impl Step<'_> {
         };
         require!(found, POSITION, new.offset == offset, "The position is {} instead of {offset}.", new.offset);
         let has_epoch = [UNDEFINED, new.epoch].contains(&epoch) || self.setting.rules.detection == Detection::None;
-        require!(found, POSITION, has_epoch, "The position has epoch {} instead of {epoch}.", new.epoch);
+        require!(found, EPOCHS, has_epoch, "The position has epoch {} instead of {epoch}.", new.epoch);
         let promised = match (self.input, bounds.committed) {
             (Input::Timer(Timer::Commit), Commits::Pair) => (old.offset, old.epoch),
             (Input::Timer(Timer::Commit), Commits::OffsetAlone) => (old.offset, UNDEFINED),
@@ -131,7 +131,7 @@ impl Step<'_> {
                 Msg::EpochEnd(_, _, sent) => sent.epoch <= sent.leader_epoch || !knows_better,
                 _ => true,
             };
-            require!(found, POSITION, is_current, "The request lacks the latest leader epoch that the client knows.");
+            require!(found, EPOCHS, is_current, "The request lacks the latest leader epoch that the client knows.");
         }
     }
 

@@ -136,3 +136,24 @@ fn responses_to_settings_elections_and_topic_deletions_are_judged() {
         ],
     );
 }
+
+#[test]
+fn responses_to_brokers_are_judged() {
+    const STORED: &str = "broker-requests-stored";
+    check::<Controller, Quorum, Step, Option<Error>>(
+        "controller/fixed/general:brokers=2:replicas=2:min_isr=1:fences=1",
+        &[
+            Violates(ErrorForSuccess, STORED, |before, step, error, after| {
+                if matches!(step, Step::AlterPartition(_)) {
+                    (*error, after.image) = (Some(Error::NewLeaderElected), before.image);
+                }
+            }),
+            Violates(DiscardedEffect, STORED, discards!(Step::AlterPartition(_))),
+            Violates(DiscardedEffect, STORED, discards!(Step::Fence(_))),
+            Impossible(
+                &[SuccessForError, ShiftedNumber, DroppedElement, AddedElement],
+                "a response has only its error, and the properties about the ISR judge a wrong success",
+            ),
+        ],
+    );
+}

@@ -33,6 +33,7 @@ impl Protocol for Controller {
 
     const NAME: &'static str = "controller";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
 
     fn actors(&self) -> &[Node] {
         &self.nodes
@@ -222,7 +223,7 @@ impl Reads for Controller {
     type View = bool;
 
     fn declared_properties(&self) -> Option<&'static str> {
-        Some("C1 C2 C3 C4 C5 C6 C7 C8 C10 C9")
+        Some("C1 C2 C3 C4 C5 C6 C7 C8 C10 C11 C9")
     }
 
     fn timers_read(&self, id: u8) -> Option<u8> {

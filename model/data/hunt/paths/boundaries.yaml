@@ -540,7 +540,7 @@
   - 'A -> consumer: records [2@e0], high watermark 3'
 - about: 'detection: the request is one leader epoch behind the broker'
   configuration: consumer/fixed/general:unclean=1:recreations=1
-  property: P5-broker
+  property: P5-fenced
   steps:
   - the topic is recreated, B leads
   - A is elected
@@ -554,7 +554,7 @@
   - 'consumer -> A: fetch from offset 1 (epoch 0)'
 - about: 'detection: the request is one leader epoch ahead of the broker'
   configuration: consumer/fixed/general:brokers=3:start.alone=false:preferred=B:clean=1:metadata=1
-  property: P5-broker
+  property: P5-fenced
   steps:
   - C is elected
   - 'consumer receives metadata: C leads in epoch 1'
@@ -947,7 +947,7 @@
   - A runs its local retention
 - about: 'discards_unchecked_log: the follower''s log starts one offset before the leader''s'
   configuration: tiering/fixed/general:writes=2:transactional=1:deletions=1:elections=1:shrinks=1
-  property: T7
+  property: T12
   steps:
   - the leader appends a record in a transaction
   - B is elected

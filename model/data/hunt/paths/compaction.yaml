@@ -254,3 +254,7 @@
   configuration: compaction/delete-horizon-repaired/general:offsets=5:keys=2:rolls=3:retention=0:replicas=2:elects=true:rule.removal=alone
   property: S2
   path: 0/1/0/0/2/4/3/5/4/3/5/4/4/0/0/0/4/2
+- about: limit-a-delete-horizon-keeps-its-time
+  configuration: compaction/kafka-4.4/general:offsets=3:keys=2:rolls=2:clock=2:altered=2:reader=read_committed
+  property: S3'
+  path: 0/1/2/0/0/4/3/3/1/1/2/1/0

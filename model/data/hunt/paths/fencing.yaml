@@ -24,7 +24,7 @@
   path: 0/3
 - about: removal-without-bump
   configuration: fencing/assignment-epoch-owned+removal-without-bump/crash
-  property: L6
+  property: S16
   path: 0/0
 - about: leave-keeps-pending
   configuration: fencing/assignment-epoch-owned+leave-keeps-pending/static-leave
@@ -136,7 +136,7 @@
   path: 0/4/1/1/0/0/0/1/0/0/0
 - about: fetch-unchecked
   configuration: fencing/assignment-epoch-owned+fetch-unchecked/fetch-two-targets
-  property: S9
+  property: S22
   path: 0/0/1/2/2/0/0/2/1/0/1/1/1/2/5/3/1/2
 - about: unknown-member-accepted
   configuration: fencing/assignment-epoch-owned+unknown-member-accepted/session-timer

@@ -120,9 +120,9 @@
   path: 0/0/1/0/3/4/4/4/8/3/0/3/1/1/1/2/1/1/1/4/2/2/4/2/5/0
 - about: limit-a-follower-s-divergent-log-ends
   configuration: tiering/kafka-4.4/general:writes=2:transactional=1:deletions=1:elections=1:shrinks=1
-  property: T7
+  property: T12
   path: 0/1/4/0/0/2/2/0/0
 - about: limit-a-follower-has-deleted-its-divergent
   configuration: tiering/kafka-4.4/unclean-transaction
-  property: T7
+  property: T12
   path: 0/1/4/4/0/0/2/0/0

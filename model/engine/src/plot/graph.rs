@@ -2,6 +2,8 @@
 
 use std::collections::VecDeque;
 
+use foldhash::HashSet;
+
 use crate::path::Indices;
 
 /// A path that follows the plot.
@@ -11,6 +13,18 @@ pub struct Run {
     /// For each line that the path reaches, the number of steps before it.
     pub starts: Vec<usize>,
 }
+
+/// The runs that have some words, and those that lack them.
+#[derive(Clone, Debug)]
+pub struct Sighting {
+    /// A run that has them, and the number of its first step that does.
+    pub with: Option<(Run, usize)>,
+    /// A run that tells as much of the story as any, comes to rest, and never has them.
+    pub without: Option<Run>,
+}
+
+/// Some steps, each as the node that it leaves and the index of its action.
+pub(super) type Marks = HashSet<(u32, u16)>;
 
 const NONE: u32 = u32::MAX;
 
@@ -27,6 +41,13 @@ pub(super) struct Node {
     pub(super) is_at_rest: bool,
 }
 
+impl Node {
+    /// A later position is better, and then rest.
+    fn progress(&self) -> usize {
+        2 * self.position as usize + usize::from(self.is_at_rest)
+    }
+}
+
 #[derive(Clone, Copy)]
 pub(super) struct Edge {
     pub(super) to: u32,
@@ -41,6 +62,20 @@ pub(super) struct Graph {
     pub(super) routine: Vec<Edge>,
     /// The edges into later positions, each with the node that it leaves.
     pub(super) told: Vec<(u32, Edge)>,
+}
+
+/// The result of a breadth-first search in which each node has two *visits*. The odd one comes after something has occurred.
+struct Tree {
+    parents: Vec<Edge>,
+    start: usize,
+    /// The first visit with the highest rank.
+    best: Option<usize>,
+    /// A visit that is as far from the start as any.
+    last: usize,
+}
+
+fn is_marked(marks: &Marks, from: usize, edge: &Edge) -> bool {
+    edge.action.is_some_and(|action| marks.contains(&(narrow(from), action)))
 }
 
 impl Graph {
@@ -92,47 +127,118 @@ impl Graph {
         }
     }
 
-    /// The shortest run that violates the properties in `needs`, and then reaches a node with the highest `rank`.
-    /// [`Self::told`] must be sorted by its nodes.
-    pub(super) fn shortest(&self, needs: u64, rank: &dyn Fn(&Node) -> usize) -> Run {
-        let (nodes, mut run) = (&self.nodes, Run { path: Indices(vec![0]), starts: Vec::new() });
-        if nodes.is_empty() {
-            return run;
+    /// The shortest run that tells as much as possible and then comes to rest, and the most states that a shortest run to
+    /// any node has.
+    pub(super) fn calmest(&self) -> (Run, usize) {
+        if self.nodes.is_empty() {
+            return (Run { path: Indices(vec![0]), starts: Vec::new() }, 0);
         }
-        // Each node is visited twice. The odd visit comes after the violation.
-        let visit = |node: usize, is_met: bool| 2 * node + usize::from(is_met || nodes[node].violated & needs == needs);
-        let (start, mut best) = (visit(0, false), None::<usize>);
-        let (mut parents, mut queue) =
-            (vec![Edge { to: NONE, action: None }; 2 * nodes.len()], VecDeque::from([start]));
-        let mut first_told = vec![NONE; nodes.len()];
+        let tree = self.tree(true, &|_, _| true, &|node, _| Some(self.nodes[node].progress()));
+        let (calm, _) = self.run_to(&tree, tree.best.expect("every node has a rank"));
+        let (longest, _) = self.run_to(&tree, tree.last);
+        (calm, longest.path.0.len())
+    }
+
+    /// The shortest run that violates the property with this index, and then tells as much as possible up to `position`.
+    pub(super) fn violating(&self, property: usize, position: usize) -> Run {
+        let violates = |node: usize| self.nodes[node].violated >> property & 1 == 1;
+        let rank = |node: usize, is_met: bool| is_met.then(|| position.min(self.nodes[node].position as usize));
+        let tree = self.tree(violates(0), &|_, edge| violates(edge.to as usize), &rank);
+        self.run_to(&tree, tree.best.expect("a reachable state has the violation")).0
+    }
+
+    pub(super) fn sighting(&self, marks: &Marks) -> Sighting {
+        let Some(end) = self.nodes.iter().map(Node::progress).max() else {
+            return Sighting { with: None, without: None };
+        };
+        let occurs = |from: usize, edge: &Edge| is_marked(marks, from, edge);
+        let with = self.tree(false, &occurs, &|node, is_met| is_met.then(|| self.nodes[node].progress()));
+        let recurs = self.recurring(marks);
+        let lacks = |node: usize, is_met: bool| {
+            let is_last = self.nodes[node].is_at_rest && self.nodes[node].progress() == end;
+            (is_last && !is_met && !recurs[node]).then_some(0)
+        };
+        let without = self.tree(false, &occurs, &lacks);
+        Sighting {
+            with: with.best.map(|visit| self.run_to(&with, visit)),
+            without: without.best.map(|visit| self.run_to(&without, visit).0),
+        }
+    }
+
+    /// For each node, true if it is at rest and a marked step is among the routine ones that go on there for ever.
+    fn recurring(&self, marks: &Marks) -> Vec<bool> {
+        let repeats = |node: &usize| {
+            self.nodes[*node].is_at_rest && self.routine_of(*node).iter().any(|edge| is_marked(marks, *node, edge))
+        };
+        let mut open: Vec<_> = (0..self.nodes.len()).filter(repeats).collect();
+        let mut recurs = vec![false; self.nodes.len()];
+        // Everything that a node at rest reaches leads back to it.
+        while let Some(node) = open.pop() {
+            if !std::mem::replace(&mut recurs[node], true) {
+                open.extend(self.routine_of(node).iter().map(|edge| edge.to as usize));
+            }
+        }
+        recurs
+    }
+
+    /// `occurs` gets an edge and the node that it leaves. `rank` gets a node, and true if that has occurred on the way to it.
+    /// [`Self::told`] must be sorted by its nodes.
+    fn tree(
+        &self,
+        has_occurred: bool,
+        occurs: &dyn Fn(usize, &Edge) -> bool,
+        rank: &dyn Fn(usize, bool) -> Option<usize>,
+    ) -> Tree {
+        let count = self.nodes.len();
+        let start = usize::from(has_occurred);
+        let mut tree =
+            Tree { parents: vec![Edge { to: NONE, action: None }; 2 * count], start, best: None, last: start };
+        let mut first_told = vec![NONE; count];
         for (index, (from, _)) in self.told.iter().enumerate().rev() {
             first_told[*from as usize] = narrow(index);
         }
+        let mut highest = None;
+        let mut queue = VecDeque::from([start]);
         while let Some(at) = queue.pop_front() {
             let (node, is_met) = (at / 2, at % 2 == 1);
-            if is_met && best.is_none_or(|best| rank(&nodes[node]) > rank(&nodes[best / 2])) {
-                best = Some(at);
+            tree.last = at;
+            let own = rank(node, is_met);
+            if own > highest {
+                highest = own;
+                tree.best = Some(at);
             }
             let told = self.told.get(first_told[node] as usize..).unwrap_or_default();
             let told = told.iter().take_while(|(from, _)| *from as usize == node).map(|(_, edge)| edge);
-            for edge in self.routine_of(node).iter().chain(told).filter(|edge| (edge.to as usize) < nodes.len()) {
-                let next = visit(edge.to as usize, is_met);
-                if next != start && parents[next].to == NONE {
-                    parents[next] = Edge { to: narrow(at), action: edge.action };
+            for edge in self.routine_of(node).iter().chain(told).filter(|edge| (edge.to as usize) < count) {
+                let next = 2 * edge.to as usize + usize::from(is_met || occurs(node, edge));
+                if next != start && tree.parents[next].to == NONE {
+                    tree.parents[next] = Edge { to: narrow(at), action: edge.action };
                     queue.push_back(next);
                 }
             }
         }
-        let (mut at, mut steps) = (best.expect("a reachable state has the violation"), Vec::new());
-        while at != start {
-            steps.push((nodes[at / 2].position as usize, parents[at].action));
-            at = parents[at].to as usize;
+        tree
+    }
+
+    /// The run to a visit, and the number of the step that leads to its first odd visit.
+    fn run_to(&self, tree: &Tree, visit: usize) -> (Run, usize) {
+        let mut visits = Vec::new();
+        let mut at = visit;
+        while at != tree.start {
+            visits.push(at);
+            at = tree.parents[at].to as usize;
         }
-        for (position, action) in steps.into_iter().rev() {
-            run.starts.resize(position, run.path.steps());
-            run.path.0.extend(action.map(usize::from));
+        let mut run = Run { path: Indices(vec![0]), starts: Vec::new() };
+        let mut occurrence = 0;
+        for visit in visits.into_iter().rev() {
+            let parent = tree.parents[visit];
+            run.starts.resize(self.nodes[visit / 2].position as usize, run.path.steps());
+            run.path.0.extend(parent.action.map(usize::from));
+            if visit % 2 == 1 && parent.to.is_multiple_of(2) {
+                occurrence = run.path.steps();
+            }
         }
-        run
+        (run, occurrence)
     }
 }
 
@@ -144,15 +250,52 @@ mod tests {
     use super::*;
     use crate::comparison::at_rest;
 
+    fn graph_of(later: &[Vec<usize>]) -> Graph {
+        let mut graph = Graph::default();
+        for successors in later {
+            let first_edge = narrow(graph.routine.len());
+            graph.nodes.push(Node { violated: 0, position: 0, first_edge, is_at_rest: false });
+            let edge = |(action, to): (u16, &usize)| Edge { to: narrow(*to), action: Some(action) };
+            graph.routine.extend((0..).zip(successors).map(edge));
+        }
+        graph.mark_rest(0);
+        graph
+    }
+
+    /// The nodes that the steps reach from `start`, apart from the steps in `avoided`.
+    fn reached(later: &[Vec<usize>], start: usize, avoided: &Marks) -> Vec<usize> {
+        let mut nodes = vec![start];
+        for at in 0..later.len() {
+            let Some(&node) = nodes.get(at) else { break };
+            for (action, to) in (0..).zip(&later[node]) {
+                if !avoided.contains(&(narrow(node), action)) && !nodes.contains(to) {
+                    nodes.push(*to);
+                }
+            }
+        }
+        nodes
+    }
+
     proptest! {
         #[test]
+        fn a_run_lacks_a_step_only_if_it_rests_where_that_step_never_comes(
+            later in vec(vec(0..9_usize, 0..3), 9),
+            marked in vec((0..9_u32, 0..2_u16), 0..6),
+        ) {
+            let exists = |(node, action): &(u32, u16)| usize::from(*action) < later[*node as usize].len();
+            let marks: Marks = marked.into_iter().filter(exists).collect();
+            let can_come = |node: usize| {
+                let ahead = reached(&later, node, &Marks::default());
+                marks.iter().any(|(from, _)| ahead.contains(&(*from as usize)))
+            };
+            let Sighting { with, without } = graph_of(&later).sighting(&marks);
+            assert_eq!(with.is_some(), can_come(0));
+            assert_eq!(without.is_some(), reached(&later, 0, &marks).into_iter().any(|node| !can_come(node)));
+        }
+
+        #[test]
         fn a_node_is_at_rest_if_everything_that_it_reaches_leads_back(later in vec(vec(0..9_usize, 0..3), 9)) {
-            let mut graph = Graph::default();
-            for successors in &later {
-                graph.nodes.push(Node { violated: 0, position: 0, first_edge: narrow(graph.routine.len()), is_at_rest: false });
-                graph.routine.extend(successors.iter().map(|to| Edge { to: narrow(*to), action: None }));
-            }
-            graph.mark_rest(0);
+            let graph = graph_of(&later);
             assert_eq!(graph.nodes.iter().map(|node| node.is_at_rest).collect::<Vec<_>>(), at_rest(&later));
         }
     }

@@ -11,10 +11,11 @@ mod search;
 
 use std::any::Any;
 
-pub use self::graph::Run;
+pub use self::graph::{Run, Sighting};
 pub(crate) use self::search::play;
 pub use self::search::{Blocked, Played};
 use super::flags::PropertyFlags;
+use super::timeline::Phrase;
 use super::verbs::{Move, Obstacle};
 
 /// A line of a story.
@@ -35,6 +36,14 @@ pub enum Turn {
     Tells(usize),
 }
 
+/// Words that the search looks for in every step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sought {
+    pub phrase: Phrase,
+    /// Only the step that tells the line with this number counts, and the later ones. With 0, every step does.
+    pub from_line: usize,
+}
+
 /// A story as the search needs it.
 pub struct Plot<'a> {
     /// The story's lines, and then one that releases everything.
@@ -45,6 +54,8 @@ pub struct Plot<'a> {
     pub is_before: &'a dyn Fn(&str) -> bool,
     /// The same model without one of its rules, for [`Played::differs`].
     pub baseline: Option<&'a dyn Any>,
+    /// The words for [`Played::sightings`]. A search with any forgets nothing, because a step's words can show all of a state.
+    pub sought: &'a [Sought],
 }
 
 /// A state, as the numbers of its parts. The initial state has only zeros.
@@ -58,6 +69,8 @@ pub(crate) trait Stepper {
     fn moves(&mut self, each: &mut dyn FnMut(Option<usize>, &Move));
     /// Takes the action with this index, after [`Self::moves`].
     fn take(&mut self, action: usize) -> State;
+    /// The words of that action's step, after [`Self::moves`].
+    fn words(&self, action: usize) -> Vec<String>;
     /// `wanted` never grows from one call to the next.
     fn flags(&mut self, wanted: PropertyFlags) -> PropertyFlags;
     fn obstacle(&self, verb: &str, arguments: &[&str]) -> Obstacle;

@@ -9,7 +9,7 @@ use foldhash::HashMap;
 use foldhash::fast::FixedState;
 use hashbrown::HashTable;
 
-use super::graph::{Edge, Graph, Node, Run, narrow};
+use super::graph::{Edge, Graph, Marks, Node, Run, Sighting, narrow};
 use super::{Plot, State, Stepper, Turn};
 use crate::flags::{PropertyFlags, ones};
 use crate::limits::{Limits, Progress, StopReason};
@@ -38,6 +38,8 @@ pub struct Played {
     pub deviations: BTreeMap<usize, Since>,
     /// True if a state of some run has other successors in the plot's baseline.
     pub differs: bool,
+    /// One for each of [`Plot::sought`].
+    pub sightings: Vec<Sighting>,
 }
 
 #[derive(Clone, Debug)]
@@ -119,30 +121,35 @@ struct Search<'a> {
     blocked: Option<Blocked>,
     idle: BTreeMap<usize, String>,
     deviations: Deviations,
+    /// For each of [`Plot::sought`], the steps that have its words.
+    marks: Vec<Marks>,
 }
 
 pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) -> Played {
     let (start, end) = (Instant::now(), plot.lines.len());
     let (graph, flags, turns, identity, moves, blocked, idle, deviations) = Default::default();
     let entries = vec![Vec::new(); end + 1];
+    let marks = vec![Marks::default(); plot.sought.len()];
     let mut search =
-        Search { model, plot, limits, graph, flags, entries, turns, identity, moves, blocked, idle, deviations };
+        Search { model, plot, limits, graph, flags, entries, turns, identity, moves, blocked, idle, deviations, marks };
     let all_phases = AssertUnwindSafe(|| (0..=end).try_for_each(|position| search.phase(position)));
     let cut = catch_unwind(all_phases).map_or(Some(StopReason::Panicked), Result::err);
-    let Search { mut graph, flags: PropertyFlags { failed, applied }, blocked, idle, deviations, entries, .. } = search;
+    let Search {
+        mut graph, flags: PropertyFlags { failed, applied }, blocked, idle, deviations, entries, marks, ..
+    } = search;
     drop(entries);
     graph.told.sort_by_key(|(from, _)| *from);
     let reached = graph.nodes.last().map_or(0, |node| node.position as usize);
-    let calm = graph.shortest(0, &|node| 2 * node.position as usize + usize::from(node.is_at_rest));
-    let violation = |property| graph.shortest(1_u64 << property, &|node| (node.position as usize).min(end - 1));
-    let violations = ones(failed).map(|property| (property, violation(property))).collect();
+    let (calm, depth) = graph.calmest();
+    let violations = ones(failed).map(|property| (property, graph.violating(property, end - 1))).collect();
+    let sightings = marks.iter().map(|marks| graph.sighting(marks)).collect();
     let edges = graph.routine.iter().chain(graph.told.iter().map(|(_, edge)| edge));
     let generated = 1 + edges.filter(|edge| (edge.to as usize) < graph.nodes.len()).count() as u64;
-    let progress = Progress { unique: graph.nodes.len() as u64, generated, depth: 0 };
+    let progress = Progress { unique: graph.nodes.len() as u64, generated, depth: depth as u64 };
     let counted = Counted { progress, failed, applied, ignored: None, cut, cost: Cost::since(start) };
     let stuck = (cut.is_none() && reached < end).then_some(reached);
     let deviations = deviations.by_line.into_iter().filter(|(_, since)| (plot.is_before)(since.release)).collect();
-    Played { counted, violations, calm, stuck, blocked, idle, deviations, differs: false }
+    Played { counted, violations, calm, stuck, blocked, idle, deviations, differs: false, sightings }
 }
 
 impl Search<'_> {
@@ -214,7 +221,7 @@ impl Search<'_> {
 
     /// Takes the steps of the entered state. The routine ones need `phase`: its first node, and its states.
     fn expand(&mut self, node: usize, state: &State, mut phase: Option<(usize, &mut States)>, may_tell: bool) {
-        let Self { model, plot, graph, entries, turns, identity, moves, blocked, deviations, .. } = self;
+        let Self { model, plot, graph, entries, turns, identity, moves, blocked, deviations, marks, .. } = self;
         let position = graph.nodes[node].position as usize;
         if may_tell && plot.lines[position].event.is_none() {
             entries[position + 1].push((narrow(node), None, *state));
@@ -249,7 +256,17 @@ impl Search<'_> {
             });
         }
         for (index, turn) in moves.drain(..) {
-            let (action, next) = (Some(u16::try_from(index).expect("a state has few actions")), model.take(index));
+            let action = u16::try_from(index).expect("a state has few actions");
+            if !plot.sought.is_empty() {
+                let told = if let Turn::Tells(lines) = turn { position + lines } else { position };
+                let words = model.words(index);
+                for (sought, marks) in plot.sought.iter().zip(marks.iter_mut()) {
+                    if told >= sought.from_line && sought.phrase.is_among(&words) {
+                        marks.insert((narrow(node), action));
+                    }
+                }
+            }
+            let (action, next) = (Some(action), model.take(index));
             match (turn, &mut phase) {
                 (Turn::Tells(lines), _) => entries[position + lines].push((narrow(node), action, next)),
                 (_, Some((first, states))) => {

@@ -2,10 +2,12 @@
 
 mod changes;
 mod contrast;
+mod words;
 
 use serde::{Deserialize, Serialize};
 
 use self::changes::{changes, keep_removed};
+pub use self::words::{Phrase, words};
 use crate::diagram::Diagram;
 use crate::protocol::{Catalogue, Protocol, Walk};
 use crate::repeat::Repetition;
@@ -84,6 +86,18 @@ impl Timeline {
     }
 }
 
+fn actor_lanes<P: Protocol>(protocol: &P) -> Vec<String> {
+    let mut lanes = protocol.diagram().lanes();
+    if lanes.is_empty() {
+        lanes.extend((0..).zip(protocol.actors()).map(|(id, _)| protocol.actor_name(id)));
+    }
+    lanes
+}
+
+fn arrival(src: &str, dst: &str, text: &str, is_lost: bool) -> String {
+    if is_lost { format!("lost from {src} to {dst}: {text}") } else { format!("{dst} receives from {src}: {text}") }
+}
+
 /// Returns the lanes, and the index of the first actor's. An outside party that starts a step goes left of the actors.
 fn lanes(actors: Vec<String>, scenes: &[Scene]) -> (Vec<String>, usize) {
     let mut lanes = Vec::new();
@@ -112,11 +126,7 @@ impl Timeline {
         let world = World::new(protocol.clone());
         let scenes: Vec<_> = (0..walk.len()).map(|step| protocol.scene(&walk[..=step])).collect();
         let diagram = protocol.diagram();
-        let mut of_actors = diagram.lanes();
-        if of_actors.is_empty() {
-            of_actors.extend((0..).zip(protocol.actors()).map(|(id, _)| protocol.actor_name(id)));
-        }
-        let (lanes, first_actor) = lanes(of_actors, &scenes);
+        let (lanes, first_actor) = lanes(actor_lanes(protocol), &scenes);
         let lane = |of_actor: u8| first_actor + usize::from(of_actor);
         let mut timeline = Self { lanes, frames: Vec::new(), messages: Vec::new() };
         // Each envelope of the network with the index of its message. Of two equal ones, the older arrives first.
@@ -206,8 +216,7 @@ impl Timeline {
     /// Describes the arrival or the loss of a message.
     pub(crate) fn arrival(&self, index: usize) -> String {
         let Message { src, dst, text, lost, .. } = &self.messages[index];
-        let (src, dst) = (&self.lanes[*src], &self.lanes[*dst]);
-        if *lost { format!("lost from {src} to {dst}: {text}") } else { format!("{dst} receives from {src}: {text}") }
+        arrival(&self.lanes[*src], &self.lanes[*dst], text, *lost)
     }
 
     /// What a step changed, one line per replica or member. For step 0, this is the initial state.

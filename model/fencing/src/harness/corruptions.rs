@@ -61,6 +61,11 @@ fn a_wrong_commit_response_is_noticed() {
                     after.now.committed[0] = 1;
                 }
             }),
+            Violates(AddedElement, "heartbeat-takes-effect", |_, _, output, after| {
+                if output.refused {
+                    after.now.members[0].mark = 1;
+                }
+            }),
             Violates(DiscardedEffect, "commit-takes-effect", |before, _, _, after| {
                 after.now.committed = before.now.committed;
             }),
@@ -138,7 +143,7 @@ fn a_wrong_heartbeat_response_is_noticed() {
     at_coordinator(
         "targets=1:sessions=1",
         &[
-            Violates(SuccessForError, "heartbeat-takes-effect", |_, input, output, _| {
+            Violates(SuccessForError, "membership-follows-requests", |_, input, output, _| {
                 if let Input::Message(_, Msg::Heartbeat(request)) = *input
                     && output.refused
                 {
@@ -153,22 +158,22 @@ fn a_wrong_heartbeat_response_is_noticed() {
                     (output.refused, after.now) = (true, before.now);
                 }
             }),
-            Violates(ShiftedNumber, "heartbeat-takes-effect", |_, _, output, _| {
+            Violates(ShiftedNumber, "membership-follows-requests", |_, _, output, _| {
                 if let [(_, Msg::HeartbeatAnswer { epoch, .. })] = &mut output.sends[..] {
                     *epoch += 1;
                 }
             }),
-            Violates(DroppedElement, "heartbeat-takes-effect", |_, _, output, _| {
+            Violates(DroppedElement, "membership-follows-requests", |_, _, output, _| {
                 if let [(_, Msg::HeartbeatAnswer { assigned, .. })] = &mut output.sends[..] {
                     *assigned = None;
                 }
             }),
-            Violates(AddedElement, "heartbeat-takes-effect", |_, _, output, _| {
+            Violates(AddedElement, "membership-follows-requests", |_, _, output, _| {
                 if let [(_, Msg::HeartbeatAnswer { assigned, .. })] = &mut output.sends[..] {
                     *assigned = Some(Partitions::one(0));
                 }
             }),
-            Violates(DiscardedEffect, "heartbeat-takes-effect", |before, input, _, after| {
+            Violates(DiscardedEffect, "membership-follows-requests", |before, input, _, after| {
                 if let Input::Message(_, Msg::Heartbeat(_)) = *input {
                     after.now = before.now;
                 }
@@ -192,12 +197,12 @@ fn a_wrong_leave_is_noticed() {
                     (output.refused, after.now) = (true, before.now);
                 }
             }),
-            Violates(DroppedElement, "heartbeat-takes-effect", |_, input, _, after| {
+            Violates(DroppedElement, "membership-follows-requests", |_, input, _, after| {
                 if let Input::Message(_, Msg::Leave { slot: 0, .. }) = *input {
                     after.now.members[0].assigned = Partitions::NONE;
                 }
             }),
-            Violates(DiscardedEffect, "heartbeat-takes-effect", |before, input, _, after| {
+            Violates(DiscardedEffect, "membership-follows-requests", |before, input, _, after| {
                 if let Input::Message(_, Msg::Leave { .. }) = *input {
                     after.now = before.now;
                 }

@@ -28,6 +28,7 @@ impl Protocol for Fencing {
 
     const NAME: &'static str = "fencing";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
     const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
     const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 

@@ -1,10 +1,11 @@
-//! Checks `heartbeat-takes-effect` (S16): what a heartbeat, a leave or a timeout does to the group.
+//! Checks what a heartbeat, a leave or a timeout does to the group. `membership-follows-requests` (S23) is what a client
+//! relies on, and `heartbeat-takes-effect` (S16) is how KIP-848 provides it, with epochs and targets.
 
 use super::{Step, is_in_step, record, resident, response};
 use crate::actors::Input;
 use crate::coordinator::{AWAY, Member};
 use crate::message::{Heartbeat, Msg, Timer};
-use crate::properties::bit::S16;
+use crate::properties::bit::{S16, S23};
 use fencepost_engine::parts::breaches::{Breaches, require};
 
 impl Step<'_> {
@@ -22,11 +23,11 @@ impl Step<'_> {
             }
             Input::Message(_, Msg::Leave { slot, epoch: AWAY }) => {
                 let is_away = new.member(slot).epoch == AWAY && new.member(slot).assigned == old.member(slot).assigned;
-                require!(found, S16, is_away, "The assignment of {} is not reserved for its return.", self.name(slot));
+                require!(found, S23, is_away, "The assignment of {} is not reserved for its return.", self.name(slot));
                 Some(slot)
             }
             Input::Message(_, Msg::Leave { slot, .. }) | Input::Timer(Timer::Session(slot)) => {
-                require!(found, S16, !new.member(slot).exists(), "{} stays in the group.", self.name(slot));
+                require!(found, S23, !new.member(slot).exists(), "{} stays in the group.", self.name(slot));
                 Some(slot)
             }
             Input::Timer(Timer::Rebalance(slot)) => {
@@ -36,7 +37,7 @@ impl Step<'_> {
                 } else {
                     "removes a member that has nothing to revoke"
                 };
-                require!(found, S16, new.member(slot).exists() != is_overdue, "The rebalance timeout {outcome}.");
+                require!(found, S23, new.member(slot).exists() != is_overdue, "The rebalance timeout {outcome}.");
                 Some(slot)
             }
             Input::Message(_, Msg::Target(_)) => {
@@ -58,14 +59,14 @@ impl Step<'_> {
         for slot in 0..bounds.slots() {
             let is_own = || subject.is_some_and(|subject| bounds.consumer(subject) == bounds.consumer(slot));
             let is_allowed = facts(old.member(slot)) == facts(new.member(slot)) || is_own();
-            require!(found, S16, is_allowed, "{} changes without a request or timeout of its own.", self.name(slot));
+            require!(found, S23, is_allowed, "{} changes without a request or timeout of its own.", self.name(slot));
         }
     }
 
     fn check_admission(&self, heartbeat @ Heartbeat { slot, epoch, .. }: Heartbeat, found: &mut Breaches) {
         let (old, new, bounds) = (&self.before.now, &self.after.now, &self.setting.bounds);
         let who = || self.name(slot);
-        require!(found, S16, epoch == 0 || old.member(slot).exists(), "{} is accepted, but has not joined.", who());
+        require!(found, S23, epoch == 0 || old.member(slot).exists(), "{} is accepted, but has not joined.", who());
         let is_current = epoch == 0 || is_in_step(old.member(slot), heartbeat);
         require!(
             found,
@@ -76,12 +77,12 @@ impl Step<'_> {
             old.member(slot).epoch
         );
         let is_only = new.slots().filter(|other| bounds.consumer(*other) == bounds.consumer(slot)).eq([slot]);
-        require!(found, S16, is_only, "{} is accepted, but is not its consumer's one member.", who());
+        require!(found, S23, is_only, "{} is accepted, but is not its consumer's one member.", who());
         let is_free =
             resident(self.setting, old, slot).is_none_or(|holder| holder == slot || old.member(holder).epoch == AWAY);
-        require!(found, S16, is_free, "{} takes the instance id of a member that has not left.", who());
+        require!(found, S23, is_free, "{} takes the instance id of a member that has not left.", who());
         let fits = bounds.max_size == 0 || new.slots().count() <= old.slots().count().max(bounds.max_size.into());
-        require!(found, S16, fits, "{} joins a full group.", who());
+        require!(found, S23, fits, "{} joins a full group.", who());
     }
 
     /// The target follows the subscriptions and the assignor, and the member's assignment follows the target.
@@ -90,7 +91,7 @@ impl Step<'_> {
         let (was, is, who) = (record(self.setting, old, slot), new.member(slot), || self.name(slot));
         require!(
             found,
-            S16,
+            S23,
             is.topics == topics.unwrap_or(was.topics),
             "{} has a subscription that it did not send.",
             who()
@@ -117,7 +118,7 @@ impl Step<'_> {
     fn check_answer(&self, heartbeat: Heartbeat, found: &mut Breaches) {
         let Some(Msg::HeartbeatAnswer { epoch, assigned, .. }) = response(self.effect, self.after) else { return };
         let (was, is) = (self.before.now.member(heartbeat.slot), self.after.now.member(heartbeat.slot));
-        require!(found, S16, epoch == is.epoch, "The response has epoch {epoch}, but the member has {}.", is.epoch);
+        require!(found, S23, epoch == is.epoch, "The response has epoch {epoch}, but the member has {}.", is.epoch);
         // `is_in_step` reads the previous epoch.
         let remembers = was.epoch <= 0 || was.epoch == is.epoch || is.previous == was.epoch;
         require!(
@@ -132,7 +133,7 @@ impl Step<'_> {
         let words = || self.setting.bounds.topics.words(is.assigned);
         require!(
             found,
-            S16,
+            S23,
             told == Some(is.assigned),
             "The member is assigned {}, but the response does not say so.",
             words()

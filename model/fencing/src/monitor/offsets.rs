@@ -1,4 +1,5 @@
-//! Checks `commit-takes-effect` (S14), `fetch-returns-committed` (S15) and `outsider-commit-fenced` (S18).
+//! Checks `commit-takes-effect` (S14), `fetch-returns-committed` (S15), `outsider-commit-fenced` (S18), and a part of
+//! `fetch-needs-member-epoch` (S22).
 
 use std::fmt;
 
@@ -10,7 +11,7 @@ use crate::actors::{Broker, Input};
 use crate::commit::NO_MEMBER;
 use crate::coordinator::{Coordinator, Member};
 use crate::message::{Commit, Msg, Timer};
-use crate::properties::bit::{S14, S15, S18};
+use crate::properties::bit::{S14, S15, S18, S22};
 use fencepost_engine::parts::breaches::{Breaches, require};
 
 /// What clients can learn about a partition's offset. Each number is a commit's id, or 0 for none.
@@ -95,7 +96,7 @@ impl Step<'_> {
         let is_fenced = matches!(error, Some(KafkaError::UnknownMemberId | KafkaError::FencedInstanceId));
         require!(
             found,
-            S15,
+            S22,
             is_fenced,
             "Once {} is removed, this fetch does not fail with UNKNOWN_MEMBER_ID.",
             self.name(fetch.slot)

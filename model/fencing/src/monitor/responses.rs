@@ -9,7 +9,7 @@ use crate::coordinator::{AWAY, Coordinator, Member};
 use crate::fail_over::MISSING;
 use crate::message::{Heartbeat, Msg, Timer};
 use crate::next;
-use crate::properties::bit::{S8, S10, S17};
+use crate::properties::bit::{S8, S10, S16, S17};
 use fencepost_engine::parts::breaches::{Breaches, require};
 
 /// What a request and its response have in common.
@@ -101,8 +101,11 @@ impl Step<'_> {
     }
 
     fn check_decision(&self, request: Msg, response: Option<Msg>, found: &mut Breaches) {
-        let is_unchanged = !self.effect.refused || self.before == self.after;
-        require!(found, S8, is_unchanged, "The coordinator has rejected this request, but its state has changed.");
+        if self.effect.refused && self.before != self.after {
+            let is_visible = !self.looks_the_same(&self.before.now, &self.after.now);
+            let text = format_args!("The coordinator has rejected this request, but its state has changed.");
+            found.add(if is_visible { S8 } else { S16 }, text);
+        }
         if let Some(response) = response {
             let agrees = response.error().is_some() == self.effect.refused;
             require!(found, S17, agrees, "The response contradicts the decision: {}.", self.words(response));
@@ -174,6 +177,12 @@ impl Step<'_> {
     fn keeps_offsets(&self, group: &Coordinator, copy: &Coordinator) -> bool {
         (0..self.setting.bounds.topics.count())
             .all(|partition| Offset::of(group, partition) == Offset::of(copy, partition))
+    }
+
+    /// True if no response would differ in an offset, an epoch, a subscription or an assignment.
+    fn looks_the_same(&self, group: &Coordinator, other: &Coordinator) -> bool {
+        let epochs = |one: &Coordinator| (one.group_epoch, one.assignment_epoch);
+        self.keeps(group, other) && epochs(group) == epochs(other) && group.target == other.target
     }
 
     fn keeps(&self, group: &Coordinator, copy: &Coordinator) -> bool {

@@ -50,8 +50,6 @@ pub mod bit {
     pub const S12: u32 = 1 << 13;
     /// The bit for `no-implicit-release`.
     pub const S13: u32 = 1 << 14;
-    /// The bit for `crashed-client-removed`.
-    pub const L6: u32 = 1 << 20;
     /// The bit for `commit-takes-effect`.
     pub(crate) const S14: u32 = 1 << 21;
     /// The bit for `fetch-returns-committed`.
@@ -64,7 +62,11 @@ pub mod bit {
     pub(crate) const S18: u32 = 1 << 25;
     /// The bit for `client-follows-responses`.
     pub(crate) const S19: u32 = 1 << 26;
-    pub(crate) const ALL: u32 = S2 | S6 | S8 | S9 | S10 | S12 | S13 | L6 | S14 | S15 | S16 | S17 | S18 | S19;
+    /// The bit for `fetch-needs-member-epoch`.
+    pub(crate) const S22: u32 = 1 << 29;
+    /// The bit for `membership-follows-requests`.
+    pub(crate) const S23: u32 = 1 << 30;
+    pub(crate) const ALL: u32 = S2 | S6 | S8 | S9 | S10 | S12 | S13 | S14 | S15 | S16 | S17 | S18 | S19 | S22 | S23;
 }
 
 /// The properties that are checked on steps, one bit each.
@@ -81,6 +83,9 @@ const NO_TIMEOUT: Condition<Fencing> = Condition::new(
 );
 
 pub(crate) static CONDITIONS: &[Condition<Fencing>] = &[NO_TIMEOUT];
+
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] = &["S5", "S6", "L2", "L3", "S16", "S19", "S22"];
 
 /// The descriptive name of each property.
 pub(crate) const NAMES: &[(&str, &str)] = &[
@@ -113,9 +118,11 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S19", "client-follows-responses"),
     ("S20", "retried-commit-owned"),
     ("S21", "former-owner-fenced"),
+    ("S22", "fetch-needs-member-epoch"),
+    ("S23", "membership-follows-requests"),
 ];
 
-/// All fencing properties: safety (S1 to S21) and liveness (L1 to L6). The test for quiescence is expensive, so it
+/// All fencing properties: safety (S1 to S23) and liveness (L1 to L6). The test for quiescence is expensive, so it
 /// comes last where it can.
 pub static CLAIMS: &[Claim<Fencing>] = &[
     Claim {
@@ -195,7 +202,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S8",
-        statement: "a rejected request changes nothing",
+        statement: "a rejected request changes no offset, epoch, subscription or assignment",
         assumption: "",
         holds: |_, state| state.violated & bit::S8 == 0,
         applies: |world, state| {
@@ -208,7 +215,7 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S9",
-        statement: "a new owner's offset fetch needs the current member epoch, and reflects every commit of earlier owners",
+        statement: "a new owner's offset fetch reflects every commit of earlier owners",
         assumption: "the fetch asks for stable offsets",
         holds: |world, state| state.violated & bit::S9 == 0 && !fetched_too_early(world, state),
         applies: |_, state| {
@@ -300,17 +307,14 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "L6",
-        statement: "a crashed client is removed, and every removal triggers a new target assignment",
+        statement: "a crashed client is removed",
         assumption: QUIET,
-        holds: |world, state| {
-            state.violated & bit::L6 == 0 && (!keeps_crashed(world, state) || !Fencing::is_quiescent(world, state))
-        },
+        holds: |world, state| !keeps_crashed(world, state) || !Fencing::is_quiescent(world, state),
         applies: |world, state| {
             let removed = now(state).sessions > 0
                 && clients(state)
                     .any(|(_, client)| client.life == Life::Crashed && !member_of(state, client.slot).exists());
-            state.violated & bit::L6 != 0
-                || (removed || keeps_crashed(world, state)) && Fencing::is_quiescent(world, state)
+            (removed || keeps_crashed(world, state)) && Fencing::is_quiescent(world, state)
         },
     },
     Claim {
@@ -322,14 +326,14 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
     },
     Claim {
         id: "S15",
-        statement: "a successful offset fetch comes from a member, and returns the committed offset",
+        statement: "a successful offset fetch returns the committed offset",
         assumption: "",
         holds: |_, state| state.violated & bit::S15 == 0,
         applies: |_, state| !now(state).fetched.is_empty() || state.violated & bit::S15 != 0,
     },
     Claim {
         id: "S16",
-        statement: "a heartbeat with a wrong epoch is fenced, a response has the member's epoch and assignment, and a member changes only by its own requests and timeouts, towards its target",
+        statement: "a heartbeat with a wrong epoch is fenced, a rejection leaves all of the coordinator's state as it was, each change of the group leads to the assignor's target, and a member moves towards it",
         assumption: "",
         holds: |_, state| state.violated & bit::S16 == 0,
         applies: |world, state| has_rebalanced(world, state) || state.violated & bit::S16 != 0,
@@ -373,6 +377,20 @@ pub static CLAIMS: &[Claim<Fencing>] = &[
             let is_tested = |commit: &Commit| zombie(now(state), commit) || is_for_free_partition(now(state), commit);
             commits(state).any(|(commit, _)| is_tested(&commit)) || Offence::FormerOwner.find(world, state).is_some()
         },
+    },
+    Claim {
+        id: "S22",
+        statement: "an offset fetch succeeds only for a member of the group, with its current member epoch",
+        assumption: "",
+        holds: |_, state| state.violated & bit::S22 == 0,
+        applies: |_, state| !now(state).fetched.is_empty() || state.violated & bit::S22 != 0,
+    },
+    Claim {
+        id: "S23",
+        statement: "a member joins, leaves and changes only by its own requests and timeouts, and a response has its epoch and assignment",
+        assumption: "",
+        holds: |_, state| state.violated & bit::S23 == 0,
+        applies: |world, state| has_rebalanced(world, state) || state.violated & bit::S23 != 0,
     },
 ];
 

@@ -44,9 +44,8 @@ fn changes(protocol: &Fencing, before: &State, action: &ActionOf<Fencing>, after
                     if new.now.committed != old.now.committed {
                         violated |= bit::S9;
                     }
-                    // Only a fetch with the current member epoch may succeed.
                     if new.now.member(fetch.slot).epoch != fetch.epoch {
-                        violated |= bit::S9;
+                        violated |= bit::S22;
                     }
                 }
                 _ => {}
@@ -111,11 +110,11 @@ fn hand_over(protocol: &Fencing, old: &Coordinator, new: &Coordinator, msg: Opti
     violated
 }
 
-/// Checks the second half of `crashed-client-removed` (L6): a removal must raise the group epoch, or no new target
+/// Checks a part of `heartbeat-takes-effect` (S16): a removal must raise the group epoch, or no new target
 /// reassigns the member's partitions.
 fn removal(old: &Coordinator, new: &Coordinator) -> u32 {
     let removed = old.slots().any(|slot| !new.member(slot).exists());
-    if removed && new.group_epoch == old.group_epoch { bit::L6 } else { 0 }
+    if removed && new.group_epoch == old.group_epoch { bit::S16 } else { 0 }
 }
 
 /// Checks `group-epochs-monotonic` (S6).

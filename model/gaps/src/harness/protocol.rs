@@ -28,6 +28,7 @@ impl Protocol for Gaps {
 
     const NAME: &'static str = "gaps";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
 
     fn actors(&self) -> &[Node] {
         std::slice::from_ref(&self.node)

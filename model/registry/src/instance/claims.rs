@@ -2,7 +2,7 @@
 
 use fencepost_engine::condition::ConditionScope;
 use fencepost_engine::events::{Fault, Observed};
-use fencepost_engine::protocol::{Catalogue, Claim, Protocol};
+use fencepost_engine::protocol::{Catalogue, Claim, PropertyKind, Protocol};
 
 use super::Typed;
 
@@ -15,11 +15,13 @@ pub struct Property {
     pub statement: &'static str,
     /// The condition under which the property is expected to hold. Empty if it is unconditional.
     pub assumption: &'static str,
+    /// A promise to clients, or a check of today's mechanism.
+    pub kind: PropertyKind,
 }
 
 impl Property {
     pub(super) fn of<P: Protocol>(claim: &Claim<P>) -> Self {
-        Self { id: claim.id, statement: claim.statement, assumption: claim.assumption }
+        Self { id: claim.id, statement: claim.statement, assumption: claim.assumption, kind: claim.kind() }
     }
 }
 

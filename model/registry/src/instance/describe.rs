@@ -6,7 +6,7 @@ use fencepost_engine::drawing::diagram;
 use fencepost_engine::path::{Indices, PathError};
 use fencepost_engine::protocol::Catalogue;
 use fencepost_engine::script::Script;
-use fencepost_engine::timeline::Timeline;
+use fencepost_engine::timeline::{Timeline, words};
 use fencepost_engine::world::World;
 use stateright::Model;
 
@@ -58,6 +58,8 @@ impl<P: Catalogue> Describe for Typed<P> {
 pub trait Views {
     /// Returns the sequence diagram of a path as Mermaid text.
     fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
+    /// For each step of a path, the lines in which a user's phrase is looked for.
+    fn words_on(&self, path: &Indices) -> Result<Vec<Vec<String>>, PathError>;
     /// Serves Stateright's explorer, and blocks while it runs.
     fn serve(&self, address: SocketAddr);
 }
@@ -66,6 +68,15 @@ impl<P: Catalogue> Views for Typed<P> {
     fn mermaid(&self, path: &Indices) -> Result<String, PathError> {
         let (world, states) = self.walked(path)?;
         Ok(diagram::mermaid(&world.protocol, &states))
+    }
+
+    fn words_on(&self, path: &Indices) -> Result<Vec<Vec<String>>, PathError> {
+        let (world, states) = self.walked(path)?;
+        let steps = states.windows(2).filter_map(|pair| {
+            let (before, action) = &pair[0];
+            Some(words(&world.protocol, before, (*action)?, &pair[1].0))
+        });
+        Ok(steps.collect())
     }
 
     fn serve(&self, address: SocketAddr) {

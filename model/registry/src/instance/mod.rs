@@ -20,7 +20,7 @@ pub(crate) use self::typed::Typed;
 use std::any::Any;
 use std::sync::Arc;
 
-use fencepost_engine::protocol::{Tier, Walks};
+use fencepost_engine::protocol::{PropertyKind, Tier, Walks};
 
 use crate::UnknownName;
 use crate::config::{Question, QuestionError, ResolvedConfig};
@@ -59,6 +59,12 @@ pub trait ComparedInstance: Claims + Search + Sampling + Paths + Describe + Send
         exact
             .or_else(|| known.iter().position(|names| names.iter().any(|name| name.eq_ignore_ascii_case(text))))
             .ok_or_else(|| UnknownName::new("property", text, known.iter().flatten().map(ToString::to_string)))
+    }
+
+    /// The kind of the property with this id or name. Any other harm, such as a lost record, breaks a promise.
+    fn property_kind(&self, id_or_name: &str) -> PropertyKind {
+        let is_named = |one: &Property| one.id == id_or_name || self.property_name(one.id) == id_or_name;
+        self.properties().into_iter().find(is_named).map_or(PropertyKind::Promise, |property| property.kind)
     }
 
     /// A property as people read it: `no-acked-record-lost (P1d)`.

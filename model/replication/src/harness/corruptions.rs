@@ -176,12 +176,12 @@ fn elections_are_judged() {
                     after.now.leader = crate::controller::NOBODY;
                 }
             }),
-            Violates(ShiftedNumber, CONTROLLER, |_, input, _, after| {
+            Violates(ShiftedNumber, "election-takes-effect", |_, input, _, after| {
                 if matches!(input, Input::Timer(Timer::Elect(_))) {
                     after.now.leader ^= 1;
                 }
             }),
-            Violates(DiscardedEffect, CONTROLLER, |before, input, _, after| {
+            Violates(DiscardedEffect, "election-takes-effect", |before, input, _, after| {
                 if matches!(input, Input::Timer(Timer::Elect(_))) {
                     after.clone_from(before);
                 }

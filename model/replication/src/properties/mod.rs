@@ -47,11 +47,12 @@ mod bit_of {
     pub(super) const P8A: u32 = 1 << 19;
     pub(super) const P8B: u32 = 1 << 20;
     pub(super) const P8C: u32 = 1 << 21;
+    pub(super) const P8D: u32 = 1 << 22;
 }
 
 /// The properties that are checked on steps, one bit each.
 pub(crate) const STEP_PROPERTIES: u32 =
-    bit_of::P3_EXACT | bit_of::P4A | bit_of::P6C | bit_of::P8A | bit_of::P8B | bit_of::P8C;
+    bit_of::P3_EXACT | bit_of::P4A | bit_of::P6C | bit_of::P8A | bit_of::P8B | bit_of::P8C | bit_of::P8D;
 
 const CL: &str = "clean elections, and no record lost by a crash";
 const LOSSY: &str = "clean elections; a replica that lost records was out of the in-sync set before it came back";
@@ -98,6 +99,10 @@ fn right(state: &State, fault: u8) -> bool {
     state.actors.brokers().iter().all(|broker| broker.wrong & fault == 0)
 }
 
+/// The properties that check today's mechanism. The others are promises to clients.
+pub(crate) const MECHANISM_CHECKS: &[&str] =
+    &["P1c", "P2a", "P2b", "P3", "P3'", "P4a", "P4b", "P4e", "P6a", "P6b", "P6c", "P7a", "P7b", "P8b", "P8c"];
+
 /// The descriptive name of each property.
 pub(crate) const NAMES: &[(&str, &str)] = &[
     ("P1a", "one-commit-per-offset"),
@@ -122,9 +127,10 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("P8a", "produce-response-correct"),
     ("P8b", "replica-response-correct"),
     ("P8c", "controller-response-correct"),
+    ("P8d", "election-takes-effect"),
 ];
 
-/// All properties of the replication model, P1a to P8c.
+/// All properties of the replication model, P1a to P8d.
 pub static CLAIMS: &[Claim<Replication>] = &[
     Claim {
         id: "P1a",
@@ -309,5 +315,12 @@ pub static CLAIMS: &[Claim<Replication>] = &[
         assumption: "",
         holds: |_, state| state.violated & bit_of::P8C == 0,
         applies: |_, state| state.violated & bit_of::P8C != 0 || state.actors.controller.now.partition_epoch > 0,
+    },
+    Claim {
+        id: "P8d",
+        statement: "an election that the operator requests gives the partition the requested leader",
+        assumption: "",
+        holds: |_, state| state.violated & bit_of::P8D == 0,
+        applies: |_, state| state.violated & bit_of::P8D != 0 || state.actors.controller.now.partition_epoch > 0,
     },
 ];

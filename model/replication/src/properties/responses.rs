@@ -1,5 +1,6 @@
 //! The properties that compare a step's real responses with its input and its effect: `produce-response-correct`,
-//! `replica-response-correct` and `controller-response-correct` (`docs/protocols/replication-leader.md` 9.1).
+//! `replica-response-correct`, `controller-response-correct` and `election-takes-effect`
+//! (`docs/protocols/replication-leader.md` 9.1).
 
 use fencepost_terms::variants::{AnsweredEpoch, RequestEpoch};
 
@@ -36,7 +37,7 @@ pub(crate) struct Observed<'a> {
 impl Observed<'_> {
     /// Returns the properties that this step violates, one bit each.
     pub(crate) fn violations(&self) -> u32 {
-        [bit_of::P8A, bit_of::P8B, bit_of::P8C].into_iter().filter(|bit| self.breach(*bit).is_some()).sum()
+        [bit_of::P8A, bit_of::P8B, bit_of::P8C, bit_of::P8D].into_iter().filter(|bit| self.breach(*bit).is_some()).sum()
     }
 
     /// Returns how this step violates the property that has this bit.
@@ -45,6 +46,7 @@ impl Observed<'_> {
             (bit_of::P8A, Done::Broker(effect)) => self.check_produce(effect).err(),
             (bit_of::P8B, Done::Broker(effect)) => self.check_responses(effect).err(),
             (bit_of::P8C, Done::Controller(ruling)) => self.check_controller(ruling).err().map(Breach::Metadata),
+            (bit_of::P8D, Done::Controller(_)) => self.check_election().err().map(Breach::Metadata),
             _ => None,
         }
     }
@@ -184,18 +186,21 @@ impl Observed<'_> {
         }
     }
 
+    fn check_election(&self) -> Result<(), &'static str> {
+        let Input::Timer(Timer::Elect(election)) = self.input else { return Ok(()) };
+        let new = &self.after.controller.now;
+        let wanted = match election {
+            Election::Preferred => bit(0),
+            Election::Chosen(broker) => bit(broker),
+            Election::Unclean => !(new.fenced | new.shutting),
+        };
+        require(wanted & bit(new.leader) != 0, "does not elect the leader that the operator requested")
+    }
+
     fn check_controller(&self, ruling: &Ruling) -> Result<(), &'static str> {
         let (old, new) = (&self.before.controller.now, &self.after.controller.now);
         let active = !(new.fenced | new.shutting);
         match self.input {
-            Input::Timer(Timer::Elect(election)) => {
-                let wanted = match election {
-                    Election::Preferred => bit(0),
-                    Election::Chosen(broker) => bit(broker),
-                    Election::Unclean => active,
-                };
-                require(wanted & bit(new.leader) != 0, "does not elect the leader that the operator requested")?;
-            }
             Input::Timer(Timer::Fence(broker) | Timer::ShutDown(broker)) => {
                 require(active & bit(broker) == 0, "keeps a fenced or stopping broker electable")?;
                 require(new.leader != broker, "keeps a fenced or stopping broker as the leader")?;

@@ -1,6 +1,7 @@
 //! One question's result in words: its design, its problems, its violations with their causes, and what it covered.
 
 use fencepost_fixtures::program::printable;
+use fencepost_registry::PropertyKind;
 
 use super::details::{self, headline};
 use crate::cause::{Diagnosis, Length};
@@ -98,6 +99,7 @@ impl<'a> Answer<'a> {
                 let is_shared = run.own().is_some_and(|own| !own.policy.failing.contains(&run.property_name(id)));
                 let expected = match (verdict.as_expected, is_shared) {
                     (false, _) => "",
+                    (true, _) if run.job.policy.accepts_any_cause(run.property_name(id)) => " (accepted)",
                     (true, true) if run.effects.adds(id) => " (accepted)",
                     (true, true) => " (also without the change)",
                     (true, false) => " (expected)",
@@ -137,6 +139,31 @@ impl<'a> Answer<'a> {
             if is_same { format!("{}: the same cause", self.result(one)) } else { self.line(one) }
         };
         self.violations[shown..].iter().map(line).collect()
+    }
+
+    /// Says which of the unexpected violations break a promise, and which only a check of the mechanism.
+    pub(super) fn kinds(&self) -> Option<String> {
+        let run = self.run;
+        let names_of = |kind: PropertyKind| {
+            let unexpected = self.violations.iter().filter(|one| !one.as_expected && one.is_violation());
+            let own = unexpected.filter(|one| run.instance.property_kind(&one.property) == kind);
+            own.map(|one| run.property_name(&one.property)).collect::<Vec<_>>().join(", ")
+        };
+        let promises = names_of(PropertyKind::Promise);
+        let checks = names_of(PropertyKind::Mechanism);
+        let mut sentences = Vec::new();
+        if !promises.is_empty() {
+            sentences.push(format!("Broken promises to clients: {promises}."));
+        }
+        if !checks.is_empty() {
+            sentences.push(format!("Broken checks of the mechanism: {checks}."));
+        }
+        if promises.is_empty() && !checks.is_empty() && run.job.baseline.is_some() {
+            sentences.push(
+                "If your mechanism differs on purpose, list them under `accepted` in a question file.".to_owned(),
+            );
+        }
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// The sizes and the faults of a finished run, and what it did not have. A story's steps say both.

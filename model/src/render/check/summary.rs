@@ -231,6 +231,7 @@ impl<'a> Summary<'a> {
         for line in answer.other_violations(verbose) {
             let _ = writeln!(out, "    {}", wrap(&line, COLUMNS - 6).join("\n      "));
         }
+        out.extend(answer.kinds().as_deref().map(paragraph));
         if verbose {
             let asked = run.own().and_then(|own| own.asked.as_deref()).map(fencepost_fixtures::program::printable);
             out.extend(asked.map(|asked| paragraph(&format!("Checked {asked}."))));

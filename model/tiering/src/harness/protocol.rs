@@ -29,6 +29,7 @@ impl Protocol for Tiering {
 
     const NAME: &'static str = "tiering";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const MECHANISM_CHECKS: &'static [&'static str] = properties::MECHANISM_CHECKS;
 
     fn actors(&self) -> &[Node] {
         std::slice::from_ref(&self.node)

@@ -34,7 +34,7 @@ impl Encodable for Compaction {
             wrong,
         } = *broker;
         let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } = world;
-        let Truth { dead, ended, aborted, slack } = truth;
+        let Truth { dead, ended, aborted, slack, raised } = truth;
         bytes.put([
             clock,
             (role == Role::Leader).into(),
@@ -48,6 +48,7 @@ impl Encodable for Compaction {
         bytes.put(ended);
         bytes.put(aborted.to_le_bytes());
         bytes.put(slack);
+        bytes.put([raised]);
         encode_log(log, bytes);
         bytes.put_list(pairs, <[u8; 2]>::from);
         if !snapshots.is_empty() {
@@ -76,6 +77,7 @@ impl Encodable for Compaction {
             ended: bytes.take(),
             aborted: u16::from_le_bytes(bytes.take()),
             slack: bytes.take(),
+            raised: u8::from_le_bytes(bytes.take()),
         };
         decode_log(&mut bytes, &mut broker.log);
         bytes.take_list(&mut broker.pairs, |[first_dirty, time]| (first_dirty, time));

@@ -34,14 +34,14 @@ impl Hash for Broker {
         let Self { log, round, clock, role, replicated, pairs, snapshots, has_failed, world, truth, wrong } = self;
         let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } =
             *world;
-        let Truth { dead, ended, aborted, slack } = *truth;
+        let Truth { dead, ended, aborted, slack, raised } = *truth;
         log.hash(hasher);
         hasher.write_u64(word([rolls, cuts, policies, forgets, compacts.into(), retention, other, other_writes]));
         let shape = [pairs.len(), snapshots.len()].map(|length| length.to_le_bytes()[0]);
         let flags = u8::from(elected) | u8::from(round.is_some()) << 1 | u8::from(*has_failed) << 2;
         hasher.write_u64(word([*clock, *role as u8, *replicated, flags]) << 32 | word(epochs) << 16 | word(shape));
         hasher.write_u64(word(dead) << 40 | word(slack) << 16 | word(ended));
-        hasher.write_u64(u64::from(aborted) << 32 | u64::from(*wrong));
+        hasher.write_u64(u64::from(raised) << 48 | u64::from(aborted) << 32 | u64::from(*wrong));
         Hash::hash_slice(pairs, hasher);
         for Snapshot { offset, producers } in snapshots {
             hasher.write_u8(*offset);

@@ -15,7 +15,7 @@ impl Reads for Consumer {
     fn declared_properties(&self) -> Option<&'static str> {
         Some(
             "P5-java P5-told P5-CL P5-zombie P5-calm P5-range P5-ALO P5-exception P5-errors P5-state \
-             P5-once P5-blocked P7d P5-broker P5-poll P5-position P7e",
+             P5-once P5-blocked P7d P5-broker P5-poll P5-position P7e P5-fenced P5-epochs",
         )
     }
 

@@ -68,13 +68,14 @@ pub(in crate::harness) fn harm(model: &Controller, walk: &Walk<Controller>, prop
             Harm::new(format!("No broker has {} any more, although it was acknowledged.", records(all.destroyed())))
                 .mark_fact(PRODUCER, "acknowledged")
         }
-        "C10" => wrong_response(all)?,
+        "C10" => wrong_response(all, all.breach()?)?,
+        "C11" => wrong_response(all, all.quorum.told.broker_breach?)?,
         _ => unfinished(all)?,
     })
 }
 
-fn wrong_response(all: Cluster<'_>) -> Option<Harm> {
-    let (image, breach) = (&all.quorum.image, all.breach()?);
+fn wrong_response(all: Cluster<'_>, breach: Breach) -> Option<Harm> {
+    let image = &all.quorum.image;
     let partition = image.partition.unwrap_or_default();
     let text = match breach {
         Breach::Settings => format!(

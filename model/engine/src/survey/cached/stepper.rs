@@ -14,12 +14,13 @@ use crate::path::walk;
 use crate::plot::{self, Played, Plot, Stepper};
 use crate::reads::{Forgetter, Piece, Reads};
 use crate::survey::space::LabelSets;
+use crate::timeline::words;
 use crate::verbs::{Move, Obstacle, Verbs};
 use crate::world::{Action, ActionOf, World, WorldState};
 
 /// Searches the runs that tell a story, and verifies each violation in the full model, without the caches.
 pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> Played {
-    let forgetter = Forgetter::for_story(protocol).filter(Forgetter::has_function);
+    let forgetter = Forgetter::for_story(protocol).filter(|one| one.has_function() && plot.sought.is_empty());
     let (tables, verbs) =
         (Tables::new(World::new(protocol.clone()), forgetter), P::VERBS.expect("the model has stories"));
     let baseline = plot.baseline.map(|other| Pair::new(protocol, other.downcast_ref().expect("the same model")));
@@ -135,6 +136,13 @@ impl<P: Reads> Stepper for Cached<'_, P> {
             }
         }
         next
+    }
+
+    fn words(&self, action: usize) -> Vec<String> {
+        let world = &self.tables.world;
+        let action = self.actions[action];
+        let after = world.next_state(&self.state, action).expect("a listed action can be taken");
+        words(&world.protocol, &self.state, action, &after)
     }
 
     fn flags(&mut self, wanted: PropertyFlags) -> PropertyFlags {

@@ -44,7 +44,7 @@ pub(in crate::harness) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
         .about(EXPOSES)
         .mutant("kafka-4.4", Mutant::UnreleasedEarly)
         .violates(&["S3"]);
-    list.case(Mutant::RemovalSilent, ("crash", Bounds { crashes: 1, sessions: 1, ..still })).violates(&["L6"]);
+    list.case(Mutant::RemovalSilent, ("crash", Bounds { crashes: 1, sessions: 1, ..still })).violates(&["S16"]);
     list.case(
         Mutant::StaticLeaveKeepsPending,
         ("static-leave", Bounds { statics: 1, leaves: 1, commits: 0, ..narrow }),
@@ -52,7 +52,7 @@ pub(in crate::harness) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     .violates(&["L2"]);
     list.case(Mutant::TimersNotArmed, lost_session).violates(&["L6"]);
     list.case(Mutant::FetchRelaxed, ("fetch-two-targets", Bounds { fetches: 1, commits: 0, ..Bounds::BASE }))
-        .violates(&["S9"]);
+        .violates(&["S22"]);
     list.case(
         Mutant::LoadsZero,
         ("rollback", Bounds { fail_overs: 2, other: Some(Release::V4_2), commits: 0, ..narrow }),

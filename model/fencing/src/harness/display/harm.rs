@@ -171,10 +171,10 @@ fn of_step(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> Option<H
             Harm::new(format!("{who} is removed and loses its partitions, although it has neither left nor timed out."))
         }
         ("S6", _) => Harm::new("An epoch has decreased in this step.".to_owned()),
-        ("S9", Action::Deliver(Envelope { msg: Msg::Fetch(fetch), .. })) => {
+        ("S9" | "S22", Action::Deliver(Envelope { msg: Msg::Fetch(fetch), .. })) => {
             let (who, what) = (name(protocol, fetch.slot), protocol.setting.bounds.topics.name(fetch.partition));
             let epoch = new.member(fetch.slot).epoch;
-            let reason = if epoch == fetch.epoch {
+            let reason = if property == "S9" {
                 "an earlier commit can still change it".to_owned()
             } else {
                 format!("its request has epoch {}, and the member has {epoch}", fetch.epoch)
@@ -189,7 +189,7 @@ fn of_step(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> Option<H
         ("S10", _) => Harm::new(
             "After the fail-over, the coordinator would accept a commit that it had to reject before.".to_owned(),
         ),
-        ("L6", _) => {
+        ("S16", _) => {
             let who = name(protocol, old.slots().find(|slot| !new.member(*slot).exists())?);
             let text = format!(
                 "{who} is removed, but the group epoch stays {}, so nobody gets its partitions.",

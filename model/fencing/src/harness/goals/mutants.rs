@@ -17,8 +17,10 @@ pub(crate) fn goals(list: &mut GoalList) {
         for property in properties {
             let name = match *property {
                 "S3'" => "s3-with-an-older-epoch".to_owned(),
-                // The released id of this trace names S4.
+                // The released ids of these traces name the property from which theirs was split.
                 "S20" => "s4".to_owned(),
+                "S22" => "s9".to_owned(),
+                "S16" => "l6".to_owned(),
                 other => other.to_lowercase(),
             };
             let id = format!("slip/{mutant}/{name}");

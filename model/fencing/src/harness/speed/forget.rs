@@ -8,7 +8,8 @@ use fencepost_engine::reads::{Needs, Piece};
 
 /// The properties that may read a member's rebalance timer, or a waiting member's previous epoch.
 /// Those about commits in flight do not.
-pub(super) const READERS: &[&str] = &["S1 S2 S4' S5 S6 S7 S8 S9 S10 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19"];
+pub(super) const READERS: &[&str] =
+    &["S1 S2 S4' S5 S6 S7 S8 S9 S10 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19 S22 S23"];
 const MEMBERSHIP: usize = 0;
 
 #[expect(clippy::needless_pass_by_value, reason = "every model's function has this signature")]

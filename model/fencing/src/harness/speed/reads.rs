@@ -21,7 +21,9 @@ impl Reads for Fencing {
     type View = View;
 
     fn declared_properties(&self) -> Option<&'static str> {
-        Some("S1 S2 S3 S3' S4 S4' S5 S6 S7 S8 S9 S10 S11 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19 S20 S21")
+        Some(
+            "S1 S2 S3 S3' S4 S4' S5 S6 S7 S8 S9 S10 S11 S12 S13 L1 L2 L3 L4 L5 L6 S14 S15 S16 S17 S18 S19 S20 S21 S22 S23",
+        )
     }
 
     fn timers_read(&self, _: u8) -> Option<u8> {

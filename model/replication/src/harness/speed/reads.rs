@@ -78,7 +78,7 @@ impl Reads for Replication {
     type View = View;
 
     fn declared_properties(&self) -> Option<&'static str> {
-        Some("P1a P1b P1c P1d P2a P2b P3 P3' P4a P4b P4c P4d P4e P6a P6b P6c P7a P7b P7c P8a P8b P8c")
+        Some("P1a P1b P1c P1d P2a P2b P3 P3' P4a P4b P4c P4d P4e P6a P6b P6c P7a P7b P7c P8a P8b P8c P8d")
     }
 
     fn timers_read(&self, id: u8) -> Option<u8> {

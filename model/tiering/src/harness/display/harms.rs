@@ -80,7 +80,7 @@ pub(in super::super) fn harm(setting: &Setting, cluster: &Cluster, property: &st
             .mark_fact(broker(id), "epoch cache")
             .compare(COMMITTED, offset, format!("epoch {epoch}"))
         }
-        "T7" if violations::wrong_producer_state(cluster).is_none() => {
+        "T12" => {
             let (id, offset) = violations::wrong_isolation(cluster, setting)?;
             let who = acts(cluster, id, "ends", "end");
             Harm::new(format!("{who} a read_committed response on the wrong side of offset {offset}.")).mark(
