@@ -111,6 +111,9 @@ pub mod hunt {
     pub use crate::hunt::equal_events::Covered;
     pub use crate::hunt::found::Entry;
     pub use crate::hunt::json::HuntVerdict;
+    pub use crate::hunt::kind::HarmKind;
+    pub use crate::hunt::rows::{Row, Verdict, rows};
+    pub use crate::route::run_code::CodedRun;
     pub use crate::hunt::ladder::{Ladder, Rung};
     pub use crate::hunt::plan::{Change, Permit, Plan};
     pub use crate::hunt::result::{HuntResult, Judged, Label, conclusion};
@@ -125,7 +128,8 @@ pub mod hunt {
     }
 
     pub mod report {
-        pub use crate::hunt::report::{command, description, endless_steps, result, stall, text, title};
+        pub use crate::hunt::details::{command, description, endless_steps, stall, title};
+        pub use crate::hunt::report::{result, text};
     }
 }
 

@@ -24,7 +24,7 @@ use std::sync::Arc;
 
 use self::instance::Typed;
 pub use self::instance::{
-    Claims, ComparedInstance, Describe, Found, Lean, ModelInstance, Paths, Property, Query, Sampling, Search, Stories,
+    Claims, ComparedInstance, Describe, Ending, Outage, Found, Lean, ModelInstance, Paths, Property, Query, Sampling, Search, Stories,
     Until,
 };
 pub use self::names::{UnknownName, matches};

@@ -89,6 +89,11 @@ impl Cause {
         }
     }
 
+    /// Its entry in the catalogue.
+    pub(crate) fn bug(&self) -> Option<&'static Bug> {
+        self.finding().or(self.kafka_bug()).or(self.limit())
+    }
+
     pub(crate) fn finding(&self) -> Option<&'static Bug> {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
     }
@@ -293,7 +298,8 @@ impl Diagnoser<'_> {
             accidental.retain(Cause::is_new);
         }
         accidental.retain(|cause| cause.finding().is_none_or(|finding| !self.is_foreign_stall(case, finding)));
-        let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
+        let limit = Cause::without_repair(self, case).limit();
+        let limit = limit.filter(|limit| !self.has_events_by_change(case, limit, &unconfirmed)).map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a cause of its own. That is a known one, or a
         // rule of the user's that these steps do not need. A mutant can break the very fix, so it explains nothing.
@@ -319,6 +325,18 @@ impl Diagnoser<'_> {
             .or_else(beside_another);
         let by_accident = || accidental.first().map(|cause| earlier_bug(cause, &unconfirmed).unwrap_or(cause.clone()));
         known.or_else(by_accident).unwrap_or_else(several)
+    }
+
+    /// True if only a change of the user's gives the path this limit's events, which then mean something else.
+    /// `stopping` has the causes whose repairs stop the steps, each with the violation that remains.
+    fn has_events_by_change(&self, case: &Case, limit: &Bug, stopping: &[(Cause, Case)]) -> bool {
+        stopping.iter().any(|(cause, remaining)| {
+            let Cause::Design(undoing) = cause else { return false };
+            let Ok(unchanged) = self.registry.compared(&repaired(&case.question, [undoing])) else { return false };
+            let path = unchanged.instance.replayed(&case.config.instance.script(&case.path));
+            let events = unchanged.instance.events_on(&path, case.property);
+            !trigger_of(limit).is_on(&events) && !trigger_of(limit).is_on(&remaining.events())
+        })
     }
 
     /// True if an earlier step of the path violates one of these properties, and has no known cause.

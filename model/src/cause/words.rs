@@ -56,9 +56,7 @@ impl Diagnosis {
 
     /// The name under which users know the cause.
     pub(crate) fn label(&self) -> Option<String> {
-        let known = self.known()?;
-        let report = || known.limit().filter(|limit| limit.is_reported()).map(|limit| limit.name.to_owned());
-        known.reported_finding().map(|one| one.name.to_owned()).or_else(report).or_else(|| self.known_name())
+        self.known().map(Cause::label)
     }
 
     /// The name after `fails because`. Returns `None` if a file has no name for the cause, or must not blame its release.
@@ -110,6 +108,12 @@ impl CauseKeys {
 }
 
 impl Cause {
+    /// The name under which users know it, if it is a known cause.
+    pub(crate) fn label(&self) -> String {
+        let reported = self.reported_finding().or(self.limit().filter(|limit| limit.is_reported()));
+        reported.map_or_else(|| self.name(""), |bug| bug.name.to_owned())
+    }
+
     /// Its name in a hunt. A cause without one takes that of the violated property.
     pub fn name(&self, property: &str) -> String {
         match self {

@@ -15,7 +15,7 @@ use fencepost_run::{Outputs, TestFolder};
 
 use crate::error::CliError;
 use crate::hunt::json::HuntVerdict;
-use crate::hunt::{Hunt, HuntResult, Label, Options, conclusion, report};
+use crate::hunt::{Hunt, HuntResult, Label, Options, ci_reports, conclusion, report};
 use crate::output::exporting;
 use crate::output::reports::{Rendered, Reports};
 use crate::output::saving::{Checker, save};
@@ -74,7 +74,7 @@ pub(super) struct Arguments {
     /// Do not replay the stored counterexamples, to measure what the searches find by themselves
     #[arg(long, help_heading = "Question")]
     no_stored_paths: bool,
-    /// Also list the unchanged causes, all that was not covered, and what the model assumes
+    /// Also print each bug in full, what clients see differently, all that was not covered, and what the model assumes
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
     /// The causes for which the hunt exits with 1 [default: new if the design has a change, and otherwise any]
@@ -195,8 +195,8 @@ impl Arguments {
         }
         reports.publish(&report::result(&outcomes), print_error.or(saved.err()), || Rendered {
             json: Report::of_hunts(&outcomes),
-            junit: report::junit(&outcomes),
-            markdown: report::markdown(&outcomes),
+            junit: ci_reports::junit(&outcomes),
+            markdown: ci_reports::markdown(&outcomes),
         })?;
         Ok(conclusion(&outcomes))
     }

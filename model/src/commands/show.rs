@@ -99,6 +99,7 @@ enum Format {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.steps.expand_run(&mut self.what, &mut self.violates, registry)?;
         let attempt = Attempt::of(|| self.show_all(registry));
         if !attempt.has_panicked() {
             let shown = attempt.explained(None, &Limits::default());
@@ -322,6 +323,9 @@ impl Arguments {
                 let claim = property.map(|id| Claim { id, is_shortest: is_shortest(id) });
                 text += &steps::text(instance, path, claim, self.detail(), &judgement, headings)
                     .map_err(RenderError::Path)?;
+                if property.is_none() && self.steps.has_path() {
+                    text += &scenario::outlook(instance, path);
+                }
                 text.extend(notes.iter().map(|note| paragraph(note)));
                 if self.steps.is_empty() || problem.is_some() {
                     text

@@ -4,7 +4,7 @@ use fencepost_engine::comparison::{Harm, Harmful};
 use fencepost_registry::config::ComparedConfig;
 
 use super::{Doubt, Sides};
-use crate::cause::Case;
+use crate::cause::{Case, Repair};
 
 /// What the user's change does to a violation.
 #[derive(
@@ -46,8 +46,8 @@ pub enum Presence {
 pub struct Compared {
     pub effect: Effect,
     pub presence: Presence,
-    /// True for an added violation whose cause the baseline has after other events or in other bounds.
-    pub is_sooner: bool,
+    /// The fixes of other bugs that both sides had in the experiments, because those bugs fail the same steps.
+    pub shared_fixes: Vec<Repair>,
     /// The other side within the entry's bounds, unless its settings rule those out.
     pub other: Option<ComparedConfig>,
     /// For a fixed or added violation, the step at which the two runs part, and how they differ there.
@@ -70,7 +70,7 @@ impl Compared {
             let step = own.fork(&other, case.property_id())?;
             Some((step, own.contrast(&other, lead, step).unwrap_or_default()))
         });
-        Self { effect, presence, is_sooner: false, other, parting }
+        Self { effect, presence, shared_fixes: Vec::new(), other, parting }
     }
 
     /// The comparison of a harm that the baseline is known to avoid.
@@ -85,6 +85,11 @@ impl Compared {
             case.config.bounds.iter().any(|key| other.bound(&key.name).as_ref() != Some(&key.value))
         };
         self.other.as_ref().is_none_or(differs)
+    }
+
+    /// True if the change removes this harm of a bug, but not the bug.
+    pub(crate) fn is_partial(&self) -> bool {
+        matches!(self.presence, Presence::Undecided(Doubt::FaultyStep))
     }
 
     pub(crate) fn needs_effort(&self) -> bool {

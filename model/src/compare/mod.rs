@@ -8,11 +8,13 @@
 //! |---|---|
 //! | `presence` | [`Wanted::find`], which decides whether a design has a violation |
 //! | `effect` | the result for one violation |
+//! | `alone` | a known bug behind another one |
 //! | `events` | both designs after the same events |
 //! | `behaviour` | whether a patch changes more than a property |
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
+mod alone;
 mod behaviour;
 pub(crate) mod effect;
 mod events;
@@ -27,7 +29,7 @@ pub(crate) use self::behaviour::differs_near;
 pub(crate) use self::effect::{Compared, Effect, Presence};
 pub(crate) use self::events::{Outcome, Sides};
 pub(crate) use self::presence::{Causes, Doubt, Wanted};
-use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired};
+use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired, trigger_of};
 
 /// A design or its baseline. A hunt has it in any bounds, and a check only in its own.
 pub(crate) trait Side {
@@ -166,6 +168,10 @@ impl<S: Side> Comparison<'_, S> {
         if let Ok(Some(same)) = found {
             return Presence::Same(same);
         }
+        let has_fix = has_fix_of(design, cause, case);
+        if !has_fix && counterparts.last().is_some_and(|least| keeps_faulty_step(design, cause, case, least)) {
+            return Presence::Undecided(Doubt::FaultyStep);
+        }
         let own = design.own(&case.question);
         // Events alone can match another bug too, so the cause's fix must confirm them, unless only settings differ.
         let is_stopped = || cause.repair().is_some_and(|fix| !diagnoser.survives(case, [&fix]));
@@ -184,6 +190,8 @@ impl<S: Side> Comparison<'_, S> {
             {
                 Presence::Undecided(if self.limits.stopped().is_some() { Doubt::TooLarge } else { Doubt::OnlyJudged })
             }
+            // The steps are harmless, and no search could find a cause whose own fix the design has.
+            (Err(doubt), ..) if has_fix && doubt != Doubt::RuledOut => Presence::Absent { raised: Vec::new() },
             (Err(doubt), ..) => Presence::Undecided(doubt),
             (_, Some(_), _) if (0..case.config.instance.properties().len()).any(violates) => {
                 Presence::Undecided(Doubt::OtherViolation)
@@ -212,7 +220,10 @@ impl<S: Side> Comparison<'_, S> {
                 Err(why) => doubt = doubt.or(Some(Doubt::Beyond(format!("{key}={value}"), Box::new(why)))),
             }
         }
-        doubt.map_or(Presence::Absent { raised: searched }, Presence::Undecided)
+        match doubt {
+            Some(doubt) if !has_fix_of(self.design, cause, case) => Presence::Undecided(doubt),
+            _ => Presence::Absent { raised: searched },
+        }
     }
 
     fn find(&self, side: &S, cause: &Cause, case: &Case, questions: &[Question]) -> Result<Option<Case>, Doubt> {
@@ -233,8 +244,20 @@ fn lacks_property(baseline: &ComparedConfig, case: &Case) -> bool {
     !case.is_stall() && !unpatched.own_properties().iter().any(|name| name == case.property_name())
 }
 
+/// True if the design still takes a known bug's faulty step on the path: the bug's events are there, and its fix still acts.
+fn keeps_faulty_step(design: &impl Side, cause: &Cause, case: &Case, least: &(Question, ComparedConfig)) -> bool {
+    let (question, config) = least;
+    let Some(bug) = cause.bug() else { return false };
+    let Some(fix) = cause.repair().filter(|fix| design.keeps_change(fix)) else { return false };
+    let Ok(fixed) = design.diagnoser().registry.compared(&repaired(question, [&fix])) else { return false };
+    let instance = &config.instance;
+    let path = instance.replayed(&case.config.instance.script(&case.path));
+    let has_events = bug.trigger.is_empty() || trigger_of(bug).is_on(&instance.events_on(&path, case.property));
+    has_events && behaviour::differs_on(config, &fixed, &path)
+}
+
 /// True if the change that removes the cause is part of the side's rules, as when it only undoes the user's change.
-fn has_fix_of(side: &impl Side, cause: &Cause, case: &Case) -> bool {
+pub(crate) fn has_fix_of(side: &impl Side, cause: &Cause, case: &Case) -> bool {
     let name_with =
         |question: &Question| Some(side.diagnoser().registry.compared(question).ok()?.instance.name().to_owned());
     let own = side.own(&case.question);

@@ -27,6 +27,8 @@ pub enum Doubt {
     Endless,
     #[error("these steps end in another violation there, and other bounds have this cause")]
     OtherViolation,
+    #[error("the design still takes this bug's faulty step")]
+    FaultyStep,
     #[error("only one of the two programs has that property")]
     OneSided,
     #[error("the patch changes no step on or near that path, so it may only have weakened the property")]

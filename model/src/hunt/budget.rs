@@ -9,10 +9,10 @@ use super::Options;
 use super::blame::Pair;
 
 /// The shares of the phases with an effort, in quarters of it.
-const QUARTERS: [u32; 4] = [4, 1, 20, 11];
+const QUARTERS: [u32; 4] = [4, 1, 11, 20];
 /// Their shares of a time limit, in eighths of it, if the change has rules, and if it has only settings.
-const EIGHTHS: [u32; 4] = [3, 1, 2, 2];
-const EIGHTHS_FOR_SETTINGS: [u32; 4] = [6, 1, 1, 0];
+const EIGHTHS: [u32; 4] = [3, 1, 3, 1];
+const EIGHTHS_FOR_SETTINGS: [u32; 4] = [6, 1, 0, 1];
 /// A phase that starts after the time limit still gets this much of its share, because the hunt needs its evidence.
 const OVERTIME: Duration = Duration::from_secs(1);
 
@@ -22,9 +22,9 @@ pub(super) enum Phase {
     /// The searches in the user's design.
     Design,
     Baseline,
-    /// The long experiments that decide whether a violation is fixed or added.
-    Deciding,
     EqualEvents,
+    /// The long experiments that decide whether a violation is fixed or added. Most reviews need none.
+    Deciding,
 }
 
 /// What one phase may use.
@@ -83,9 +83,7 @@ impl Budget {
 
     fn share(&self, phase: Phase, now: Instant) -> Share {
         let own = self.shares[phase as usize];
-        // Most reviews need no long experiment, and the last phase never ends by itself. With an effort, they end sooner.
-        let inherited = if self.is_counted && phase == Phase::EqualEvents { Duration::ZERO } else { self.unused };
-        let time = own.saturating_add(inherited);
+        let time = own.saturating_add(self.unused);
         let Some(end) = self.deadline.filter(|_| !self.is_counted) else {
             return Share { time, is_counted: self.is_counted, deadline: self.deadline };
         };

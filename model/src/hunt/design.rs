@@ -6,6 +6,8 @@ use std::sync::Arc;
 
 use fencepost_engine::keys::text;
 use fencepost_engine::limits::{Limits, StopReason};
+use fencepost_engine::path::Indices;
+use fencepost_engine::program;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{ComparedConfig, Question, QuestionError};
 use fencepost_registry::shipped::Shipped;
@@ -18,6 +20,8 @@ use super::{Entry, Options};
 use crate::cause::{Case, Cause, Diagnoser, Repair, repaired};
 use crate::compare::Side;
 use crate::question::{FailOn, Request};
+use crate::render::scenario::quoted;
+use crate::route::run_code::CodedRun;
 
 pub(super) struct PinnedDesign<'a> {
     /// The design and the pinned keys, with the least bounds.
@@ -143,6 +147,25 @@ impl<'a> PinnedDesign<'a> {
             }
         }
         all
+    }
+
+    /// A command for one line of a screen that shows a path of this design. `None` if only the full name selects `config`.
+    pub(super) fn short_command(&self, config: &ComparedConfig, property: Option<&str>, path: &Indices) -> Option<String> {
+        let full = config.question();
+        let spellings = [&self.given.rules, &self.question.rules];
+        let rules = spellings.into_iter().min_by_key(|rules| rules.len())?.clone();
+        let typed = Question { base: self.given.base.clone(), rules, ..full.clone() };
+        if self.diagnoser.registry.compared(&typed).ok()?.instance.name() != config.instance.name() {
+            return None;
+        }
+        let run = CodedRun { bounds: typed.bounds, property: property.map(str::to_owned), path: path.clone() };
+        let (design, _) = typed.base.rsplit_once('/')?;
+        let mut words = vec!["show".to_owned(), design.to_owned()];
+        words.extend(typed.rules.iter().flat_map(|(key, value)| ["--rule".to_owned(), format!("{key}={value}")]));
+        words.extend(typed.unconditional.then(|| "--unconditional".to_owned()));
+        words.extend(["--run".to_owned(), run.code(&self.general)?]);
+        let words: Vec<_> = words.iter().map(|word| quoted(word)).collect();
+        Some(format!("{} {}", program(), words.join(" ")))
     }
 
     /// The design as a side of the comparison, with the entries that its searches have found.

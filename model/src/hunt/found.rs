@@ -12,6 +12,7 @@ use fencepost_registry::UnknownName;
 use fencepost_registry::config::ComparedConfig;
 
 use super::Judged;
+use super::kind::HarmKind;
 use super::plan::Change;
 use crate::cause::{Case, Cause, Diagnosis, Repair, harm_rank, trigger_of};
 use crate::check::causes::bugs_of_model;
@@ -34,6 +35,8 @@ pub struct Entry {
     pub(super) is_at_boundary: bool,
     /// True if a stored path led to the violation.
     pub is_stored: bool,
+    /// Set at the end of the second phase, if the change adds it.
+    pub kind: Option<HarmKind>,
 }
 
 impl Entry {
@@ -45,6 +48,7 @@ impl Entry {
             compared: None,
             is_at_boundary: false,
             is_stored: false,
+            kind: None,
         }
     }
 

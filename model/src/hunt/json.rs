@@ -10,14 +10,17 @@ use super::coverage::Coverage;
 use super::equal_events::Cost;
 use super::equal_events::FoundDifference;
 use super::patch::{Runs, Unshared};
-use super::report::{
-    command, comparison, cost_command, cost_description, cost_title, description, headline, loss_description,
-    loss_title, raised_budgets, stall, table, title, totals,
+use super::brief::table;
+use super::details::{
+    command, comparison, cost_command, cost_description, cost_title, description, loss_description, loss_title,
+    raised_budgets, stall, title,
 };
+use super::kind::HarmKind;
+use super::report::{headline, totals};
 use super::{HuntResult, Judged, differences};
-use crate::cause::CauseKeys;
+use crate::cause::{Cause, CauseKeys};
 use crate::check::verdict::Answer;
-use crate::compare::Effect;
+use crate::compare::{Compared, Effect};
 use crate::question::UnsafeRule;
 
 /// The result of one hunt.
@@ -158,6 +161,10 @@ pub struct HuntVerdict {
     pub(crate) command: String,
     /// What the user's change does to it.
     pub(crate) change: Option<Effect>,
+    /// If the change adds it, what that is to the baseline.
+    pub(crate) kind: Option<HarmKind>,
+    /// True if the change removes this harm of a bug, but not its faulty step. `change` is then `undecided`.
+    partly_fixed: bool,
     /// The other side of the comparison, within the same bounds.
     pub(crate) other_configuration: Option<String>,
     /// For the review of a patch, the steps in both programs. No other program can repeat them.
@@ -215,11 +222,13 @@ impl HuntVerdict {
             stall: stall(case),
             command: command(case),
             change: entry.effect(),
+            kind: entry.kind,
+            partly_fixed: compared.is_some_and(Compared::is_partial),
             other_configuration: compared.and_then(|one| Some(one.other.as_ref()?.instance.name().to_owned())),
             runs: judged.runs.clone(),
             parts_at: compared.and_then(|one| Some(one.parting.as_ref()?.0)),
             raised_budgets: raised_budgets(entry).to_vec(),
-            reached_earlier: compared.is_some_and(|one| one.is_sooner),
+            reached_earlier: entry.kind == Some(HarmKind::Sooner),
             new: judged.is_new() && entry.effect() != Some(Effect::Fixed),
             expected_by_file: judged.is_expected(),
             regression: entry.is_added() && !entry.cause().is_new() || entry.is_at_boundary,
@@ -253,6 +262,12 @@ pub(crate) struct ReportedCost {
     name: String,
     /// The rule, the mutant or the patch without which the same events are harmless.
     cause: String,
+    /// What it is to the baseline.
+    kind: Option<HarmKind>,
+    /// The name of the known bug that its steps have.
+    known_bug: Option<String>,
+    /// For an outage, what blocks a client's request.
+    obstacle: Option<String>,
     /// The events that lead to it.
     pub(crate) events: Vec<String>,
     /// The design's steps as action indices. A loss that only a cluster has shown has none.
@@ -276,6 +291,9 @@ impl ReportedCost {
             description: cost_description(outcome, cost),
             name: cost.name().to_owned(),
             cause: cost.cause.clone(),
+            kind: Some(cost.kind),
+            known_bug: cost.known.as_ref().map(Cause::label),
+            obstacle: cost.outage.as_ref().map(|outage| outage.obstacle.clone()),
             events: cost.harmful.events.clone(),
             path: cost.harmful.path.to_string(),
             runs: cost.runs.clone(),
@@ -293,6 +311,9 @@ impl ReportedCost {
             description: loss_description(loss),
             name: loss.pair.harm.clone(),
             cause: loss.pair.cause.clone(),
+            kind: Some(HarmKind::Introduced),
+            known_bug: None,
+            obstacle: None,
             events: vec![loss.evidence().trim_end_matches('.').to_owned()],
             path: String::new(),
             runs: None,

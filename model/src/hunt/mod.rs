@@ -28,6 +28,8 @@
 //! | `ladder` | the order of the exhaustive searches |
 //! | `blame` | whether the change adds one violation |
 //! | `review` | the second phase |
+//! | `fixed_bugs` | a run of each past bug whose fix the change applies |
+//! | `kind` | whether an added harm is introduced, a trade-off or only sooner |
 //! | `equal_events` | the harm that only the change has after the same events |
 //! | `patch` | what only the review of a patch needs |
 //! | `result` | the third phase, and the exit code |
@@ -35,21 +37,30 @@
 //! | `coverage` | what was exhausted, only sampled or never enabled |
 //! | `covered` | that coverage in words |
 //! | `differences` | what clients see differently, in words |
-//! | `report` | the result as text, `JUnit` and Markdown |
+//! | `rows` | the harms of a review, with each counted once |
+//! | `brief` | those rows on one screen |
+//! | `details` | one harm in full |
+//! | `report` | the result as text |
+//! | `ci_reports` | the result as `JUnit` and Markdown |
 //! | `json` | the result as JSON |
 
 mod blame;
+pub(crate) mod ci_reports;
 pub(crate) mod boundaries;
+mod brief;
 mod budget;
 mod coverage;
 mod covered;
 pub(crate) mod design;
+pub(crate) mod details;
 mod differences;
 pub(crate) mod enlarged;
 pub(crate) mod equal_events;
 mod find;
+mod fixed_bugs;
 pub(crate) mod found;
 pub(crate) mod json;
+pub(crate) mod kind;
 pub(crate) mod ladder;
 pub(crate) mod patch;
 mod permitted;
@@ -57,6 +68,7 @@ pub(crate) mod plan;
 pub(crate) mod report;
 pub(crate) mod result;
 mod review;
+pub(crate) mod rows;
 mod schedule;
 mod searches;
 mod stalls;

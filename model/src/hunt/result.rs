@@ -6,6 +6,7 @@ use fencepost_engine::assertion::FailedAssertion;
 use fencepost_run::ledger::{Cause, Conclusion, Ledger};
 
 use super::coverage::Coverage;
+use super::details::{command, cost_command};
 use super::equal_events::{self, Cost, EqualEvents};
 use super::find::Findings;
 use super::patch::{Runs, Unshared};
@@ -14,7 +15,7 @@ use super::untested::idle_changes;
 use super::watch::Ending;
 use super::{Entry, Hunt};
 use crate::check::counterexample::Counterexample;
-use crate::question::{Harm, Policy, Ruling, Standing, UnsafeRule, Violation, change_in_words};
+use crate::question::{Harm, Policy, Ruling, Standing, UnsafeRule, Violation, change_in_words, name_of_change};
 use crate::route::design_in_words;
 
 /// What a report calls a hunt, and what it says about the design's files.
@@ -48,6 +49,8 @@ pub struct Judged {
     pub ruling: Ruling,
     /// The steps of a new violation. A known one has a page.
     pub(super) counterexample: Option<Counterexample>,
+    /// In a review, the short command that shows it.
+    pub(super) command: Option<String>,
     /// For a patch, its steps on both sides.
     pub(super) runs: Option<Runs>,
     /// The events in its bounds that a hunt leaves off, each as the pin that rules it out and in words.
@@ -61,7 +64,7 @@ impl Judged {
         let rulings =
             properties.iter().map(|property| policy.judge(Harm::Violation(Violation { property, ..violation })));
         let ruling = rulings.min_by_key(|ruling| (!ruling.fails, ruling.standing)).expect("an entry has a property");
-        Self { entry, properties, ruling, counterexample: None, runs: None, events_off: Vec::new() }
+        Self { entry, properties, ruling, counterexample: None, command: None, runs: None, events_off: Vec::new() }
     }
 
     /// True if the change adds it or no known cause explains it, and the user does not accept that.
@@ -90,6 +93,11 @@ impl Judged {
     fn explained(mut self, hunt: &Hunt<'_>, is_safe: bool) -> Self {
         let Entry { case, diagnosis, .. } = &self.entry;
         self.events_off = hunt.design().events_off(&case.config);
+        if hunt.pair().is_some() {
+            let property = (!case.is_stall()).then(|| case.property_name());
+            let short = hunt.design().short_command(&case.config, property, &case.path);
+            self.command = Some(short.unwrap_or_else(|| command(case)));
+        }
         if (self.is_new() || self.entry.is_undecided()) && !case.is_stall() {
             let instance = case.config.instance.as_ref();
             let mut steps = Counterexample::of(instance, &case.path, case.property_id());
@@ -109,7 +117,9 @@ pub struct HuntResult {
     pub(super) variant: String,
     /// True if it has such changes, so that each entry is compared with the baseline.
     pub(super) is_changed: bool,
-    /// What those changes do.
+    /// Those changes as the subject of a sentence.
+    pub(super) subject: String,
+    /// What they do.
     pub(super) change: Vec<String>,
     /// The assumptions that follow from the user's own rules and bounds.
     pub(super) notes: Vec<String>,
@@ -176,6 +186,10 @@ impl HuntResult {
         let mut entries: Vec<_> = judged.map(|one| one.explained(hunt, !has_panicked)).collect();
         entries.sort_by_key(Judged::order);
         fixed.sort_by_key(Judged::order);
+        for cost in &mut costs {
+            let short = design.short_command(&cost.sides.changed, None, &cost.harmful.path);
+            cost.command = short.unwrap_or_else(|| cost_command(cost));
+        }
         let unshared = baseline.and_then(|baseline| Unshared::new(&design.config, &baseline.config, &events));
         if unshared.is_some() && !has_panicked {
             add_runs(entries.iter_mut().chain(&mut fixed), &mut costs);
@@ -194,6 +208,7 @@ impl HuntResult {
             label,
             variant: design_in_words(baseline.unwrap_or(design).general.instance.as_ref()),
             is_changed: baseline.is_some(),
+            subject: baseline.map_or_default(|baseline| name_of_change(&design.given, &baseline.given)),
             change: baseline
                 .map_or_default(|baseline| change_in_words(&design.given, &design.config, &baseline.config)),
             notes: design.config.notes.clone(),
@@ -265,7 +280,7 @@ impl HuntResult {
             if self.coverage.has_evidence {
                 return format!("{} Raise {limit}, or add --more-events. A file can list a fault under `untested` in its `expect`, and a rule that takes effect in the file's own bounds.", self.untested.join(" "));
             }
-            format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
+            format!("No configuration that was searched in full had the model's work. Raise {limit}, or remove a --set that rules that work out.")
         });
         if self.cut.is_some() {
             ledger.mark(Cause::Lost);

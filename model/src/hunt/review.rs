@@ -1,21 +1,28 @@
 //! The second phase of a hunt: what the user's change fixes and adds.
+//!
+//! Brief experiments compare each violation with the other side. Both designs then get the same events, and long
+//! experiments decide what is still open.
+
+#![expect(clippy::similar_names, reason = "a case has a cause")]
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::time::Duration;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::assertion::FailedAssertion;
 use fencepost_engine::effort;
 use fencepost_engine::limits::Limits;
 
 use super::blame::{FIRST_TIME, Pair};
 use super::budget::{Budget, Phase, Share, Spent};
-use super::equal_events::{self, EqualEvents};
+use super::equal_events::{self, Cost, EqualEvents};
 use super::find::Findings;
 use super::found::Found;
+use super::kind::Kinds;
 use super::watch::{Ending, Halt, Watched, Watcher, locked};
 use super::{Entry, Hunt, Judged};
-use crate::compare::{Compared, Comparison, Effect, Origin, Presence, Side};
+use crate::compare::{Compared, Comparison, Doubt, Effect, Origin, Presence, has_fix_of};
 
 /// The comparison of a design with its baseline.
 pub(super) struct Review {
@@ -39,7 +46,9 @@ pub(super) struct Reviewer<'r> {
     pub(super) found: Mutex<Found>,
 }
 
+/// A part of the comparison, with its counted work.
 struct Decided {
+    /// The baseline's violations that the design may not have.
     fixed: Vec<Entry>,
     spent: Duration,
 }
@@ -69,13 +78,18 @@ pub(super) fn compare<'r>(
     let searched = own.ending.then(&other.ending);
     let experiments = || {
         effort::set_prices(pair.design.plan.prices());
-        let decided = budget.spend(Phase::Deciding, |share| reviewer.decide(share));
+        let (missing, first_cost) = effort::measured(|| reviewer.decide_briefly());
         // A hunt that was cut short fails anyway.
         let is_cut = searched.cut.is_some();
         let compare = |share| if is_cut { EqualEvents::default() } else { equal_events::compare(&reviewer, share) };
-        let equal_events = budget.spend(Phase::EqualEvents, compare);
-        reviewer.note_sooner();
-        (decided.fixed, equal_events)
+        let mut equal_events = budget.spend(Phase::EqualEvents, compare);
+        let decide = |share: Share| {
+            let (fixed, cost) = effort::measured(|| reviewer.decide_at_length(missing, share.time));
+            Decided { fixed, spent: first_cost + cost }
+        };
+        let fixed = budget.spend(Phase::Deciding, decide).fixed;
+        reviewer.name_kinds(&fixed, &mut equal_events.costs);
+        (fixed, equal_events)
     };
     let phase = Watched { halt: &reviewer.halt, found: Some(&reviewer.found), status: &|| "comparing".to_owned() };
     // The experiments would meet a failed assertion again.
@@ -101,58 +115,100 @@ impl Reviewer<'_> {
         locked(&self.found).shown().cloned().collect()
     }
 
-    fn decide(&self, share: Share) -> Decided {
-        let (fixed, spent) = effort::measured(|| self.compare_entries(share.time));
-        Decided { fixed, spent }
-    }
-
-    /// Gives each entry its comparison, and returns those of the baseline that the design may not have. The entries that
-    /// the first experiments leave undecided share `time`.
-    fn compare_entries(&self, time: Duration) -> Vec<Entry> {
-        let found = locked(&self.found).clone();
-        let known = self.entries();
-        let design = self.pair.design.searched(&known);
+    /// Compares one violation with the other side. `known` has the entries of the design.
+    fn judge(&self, origin: Origin, entry: &Entry, known: &[Entry]) -> Judgement {
+        let design = self.pair.design.searched(known);
         let baseline = self.pair.baseline.searched(self.of_baseline);
         // A violation that was found before a time limit is still compared.
         let limits = Limits { deadline: None, ..self.hunt.options.limits.clone() };
         let comparison = Comparison { design: &design, baseline: &baseline, limits: &limits };
-        let blame = |entry: &Entry| comparison.judge(Origin::Design, entry.cause(), &entry.case);
-        let credit = |entry: &Entry| comparison.judge(Origin::Baseline, entry.cause(), &entry.case);
+        let (cause, case) = (entry.cause(), &entry.case);
+        let plain = comparison.judge(origin, cause, case);
+        // A bug that the baseline has too may well show only once another is repaired, but the change is not to blame.
+        let may_differ = matches!(origin, Origin::Baseline) || has_fix_of(&baseline, cause, case);
+        if may_differ && entry.diagnosis.known().is_some() {
+            return Judgement { alone: comparison.judge_alone(origin, cause, case, &plain), plain };
+        }
+        Judgement { plain, alone: None }
+    }
 
+    fn blame(&self, entry: &mut Entry, known: &[Entry], time: Duration) {
+        if !entry.compared.as_ref().is_some_and(|compared| matches!(compared.presence, Presence::Avoided { .. })) {
+            let judgement = effort::within(time, || self.judge(Origin::Design, entry, known));
+            entry.set_comparison(judgement.alone.unwrap_or(judgement.plain));
+        }
+    }
+
+    /// Compares a violation of the baseline, and enters the design's own violation in its bounds.
+    fn credit(&self, entry: &mut Entry, known: &[Entry], time: Duration) {
+        let Judgement { plain, alone } = effort::within(time, || self.judge(Origin::Baseline, entry, known));
+        if let Presence::Same(case) | Presence::Elsewhere(case) = &plain.presence {
+            let diagnosis = self.pair.design.diagnoser.diagnose(case);
+            let mut own = Entry { diagnosis, case: case.clone(), compared: None, ..entry.clone() };
+            self.blame(&mut own, known, FIRST_TIME);
+            locked(&self.found).record(self.with_known_cause(&own));
+        }
+        entry.set_comparison(alone.unwrap_or(plain));
+    }
+
+    /// Gives each entry its first comparison, and returns those of the baseline that the design may not have.
+    fn decide_briefly(&self) -> Vec<Entry> {
+        let known = self.entries();
         let mut own = known.clone();
         for entry in &mut own {
-            decide_briefly(entry, &blame);
+            self.blame(entry, &known, FIRST_TIME);
         }
+        self.replace_entries(&own);
+
         let mut missing = self.of_baseline.to_vec();
         missing.retain(|entry| known.iter().all(|own| own.name() != entry.name()));
         for entry in &mut missing {
-            decide_briefly(entry, &credit);
+            self.credit(entry, &known, FIRST_TIME);
         }
+        if self.is_whole && self.hunt.options.replays_stored {
+            let lacks_row = |bug: &Bug| !missing.iter().any(|one| one.name() == bug.name && is_fixed(one));
+            for mut entry in self.pair.bugs_with_new_fix(&lacks_row) {
+                self.credit(&mut entry, &known, FIRST_TIME);
+                if entry.effect() != Some(Effect::Unchanged) {
+                    missing.retain(|other| other.name() != entry.name());
+                    missing.push(entry);
+                }
+            }
+        }
+        missing.retain(|entry| entry.effect() != Some(Effect::Unchanged));
+        missing
+    }
+
+    /// Repeats the experiments that were too large within `time`, and returns what is left of `missing`.
+    fn decide_at_length(&self, mut missing: Vec<Entry>, time: Duration) -> Vec<Entry> {
+        let known = self.entries();
         // The fixes leave half of the time to a harm that may be added.
-        let crediting = match (self.is_whole, own.iter().any(is_open)) {
+        let crediting = match (self.is_whole, known.iter().any(is_open)) {
             (false, _) => Duration::ZERO,
             (true, true) => time / 2,
             (true, false) => time,
         };
-        let left = time.saturating_sub(decide_at_length(&mut missing, crediting, &credit));
+        let spent = share_among(&mut missing, crediting, &|entry, time| self.credit(entry, &known, time));
+        let mut own = self.entries();
+        share_among(&mut own, time.saturating_sub(spent), &|entry, time| self.blame(entry, &known, time));
+        self.replace_entries(&own);
+        missing.retain(|entry| entry.effect() != Some(Effect::Unchanged));
+        // Several causes can stand for one finding.
+        for entry in &mut missing {
+            let label = entry.diagnosis.label();
+            let remains = label.is_some() && own.iter().any(|other| other.diagnosis.label() == label);
+            if let Some(compared) = entry.compared.as_mut().filter(|one| remains && one.effect == Effect::Fixed) {
+                compared.effect = Effect::Undecided;
+                compared.presence = Presence::Undecided(Doubt::FaultyStep);
+            }
+        }
+        missing
+    }
 
-        let mut fixed = Vec::new();
-        for entry in missing {
-            let presence = entry.compared.as_ref().map(|compared| &compared.presence);
-            let Some(Presence::Same(case) | Presence::Elsewhere(case)) = presence else {
-                fixed.push(entry);
-                continue;
-            };
-            let diagnosis = self.pair.design.diagnoser.diagnose(case);
-            own.push(Entry { diagnosis, case: case.clone(), compared: None, ..entry.clone() });
-        }
-        let mut own = found.with_entries(own);
-        for entry in own.entries.iter_mut().filter(|entry| entry.compared.is_none()) {
-            decide_briefly(entry, &blame);
-        }
-        decide_at_length(&mut own.entries, left, &blame);
-        *locked(&self.found) = own.with_entries(own.entries.iter().map(|entry| self.with_known_cause(entry)));
-        fixed
+    fn replace_entries(&self, entries: &[Entry]) {
+        let named: Vec<_> = entries.iter().map(|entry| self.with_known_cause(entry)).collect();
+        let mut found = locked(&self.found);
+        *found = found.with_entries(named);
     }
 
     /// The change can hide a known cause from the experiments, for example if it permits the same steps too.
@@ -168,39 +224,45 @@ impl Reviewer<'_> {
         entry.clone()
     }
 
-    /// Marks each added violation whose cause the baseline has too.
-    fn note_sooner(&self) {
-        let baseline = self.pair.baseline.searched(self.of_baseline);
+    fn name_kinds(&self, fixed: &[Entry], costs: &mut [Cost]) {
+        let kinds = Kinds::new(self.pair.baseline, self.of_baseline, fixed);
         let mut entries = self.entries();
-        for Entry { diagnosis, case, compared, .. } in &mut entries {
-            if let Some(compared) = compared.as_mut().filter(|one| one.effect == Effect::Added) {
-                compared.is_sooner = baseline.elsewhere(&diagnosis.cause, case).is_some();
-            }
+        for entry in entries.iter_mut().filter(|entry| entry.is_added()) {
+            entry.kind = Some(kinds.of_violation(entry));
+        }
+        for cost in costs {
+            cost.known = self.known_cause_of(cost, &entries);
+            cost.kind = kinds.of_cost(cost);
         }
         locked(&self.found).entries = entries;
     }
+}
+
+struct Judgement {
+    /// The comparison of the two designs as they are.
+    plain: Compared,
+    /// Set if they differ in the bug only once other bugs are repaired.
+    alone: Option<Compared>,
+}
+
+fn is_fixed(entry: &Entry) -> bool {
+    entry.effect() == Some(Effect::Fixed)
 }
 
 fn is_open(entry: &Entry) -> bool {
     entry.compared.as_ref().is_some_and(Compared::needs_effort)
 }
 
-fn decide_briefly(entry: &mut Entry, compare: &dyn Fn(&Entry) -> Compared) {
-    if !entry.compared.as_ref().is_some_and(|compared| matches!(compared.presence, Presence::Avoided { .. })) {
-        entry.set_comparison(effort::within(FIRST_TIME, || compare(entry)));
-    }
-}
-
-/// Repeats the experiments that were too large, and returns their cost. Each leaves what it does not need to the others.
-fn decide_at_length(entries: &mut [Entry], time: Duration, compare: &dyn Fn(&Entry) -> Compared) -> Duration {
+/// Calls `compare` for each entry whose experiments were too large, and returns their cost. Each leaves the time that it
+/// does not need to the others.
+fn share_among(entries: &mut [Entry], time: Duration, compare: &dyn Fn(&mut Entry, Duration)) -> Duration {
     let mut open: Vec<_> = entries.iter_mut().filter(|entry| is_open(entry)).collect();
     let mut spent = Duration::ZERO;
     while let Some(entry) = open.pop() {
         let share = time.saturating_sub(spent) / u32::try_from(open.len() + 1).expect("a hunt has few entries");
         // The first experiments have had as much.
         if share > FIRST_TIME {
-            let (compared, cost) = effort::measured(|| effort::within(share, || compare(entry)));
-            entry.set_comparison(compared);
+            let ((), cost) = effort::measured(|| compare(entry, share));
             spent += cost;
         }
     }

@@ -25,7 +25,7 @@ use fencepost_registry::config::{Question, ResolvedConfig};
 pub(crate) use self::expected::{Accepted, COST_NAMES, Expected, ExpectedVerdict, harm_name};
 pub(crate) use self::policy::{FailOn, Harm, Policy, Ruling, Standing, Violation, is_among};
 pub(crate) use self::unsafe_rules::UnsafeRule;
-pub(crate) use self::words::change_in_words;
+pub(crate) use self::words::{change_in_words, name_of_change};
 use crate::story::Story;
 
 /// A design, its baseline, its bounds and the policy that judges it.

@@ -5,6 +5,20 @@ use fencepost_engine::keys::text;
 use fencepost_registry::config::{ComparedConfig, Question};
 use fencepost_registry::shipped::Shipped;
 
+/// The ticket or the KIP that is the whole change, as in "undoing KIP-279", or else "the change".
+pub(crate) fn name_of_change(given: &Question, baseline: &Question) -> String {
+    if let [(name, value)] = &given.rules[..]
+        && (&given.base, &given.bounds) == (&baseline.base, &baseline.bounds)
+    {
+        match value.as_str() {
+            "applied" => return name.clone(),
+            "undone" => return format!("undoing {name}"),
+            _ => {}
+        }
+    }
+    "the change".to_owned()
+}
+
 /// A sentence for each fix that `given` names, and for the mutant, each rule and each setting in which the designs differ.
 pub(crate) fn change_in_words(given: &Question, design: &ComparedConfig, baseline: &ComparedConfig) -> Vec<String> {
     let mut sentences = Vec::new();

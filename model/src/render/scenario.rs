@@ -8,6 +8,7 @@ use fencepost_engine::program;
 use fencepost_registry::config::Question;
 use fencepost_registry::{ModelInstance, RenderError};
 
+use super::steps::paragraph;
 use crate::cause::harm_rank;
 
 /// The command that shows a path of this configuration, up to the path's indices.
@@ -51,6 +52,25 @@ pub(crate) fn listed(actions: &[(usize, String)]) -> String {
         let _ = write!(text, "\n{index:>4}  {}", action.replace('\n', " "));
     }
     text
+}
+
+/// What goes wrong for clients after a path that violates no property.
+pub(crate) fn outlook(instance: &dyn ModelInstance, path: &Indices) -> String {
+    let ending = instance.ending(&instance.settled(&instance.script(path)));
+    let mut sentences = Vec::from_iter(ending.has_lost_record.then(|| "An acknowledged record is lost.".to_owned()));
+    for outage in ending.outages {
+        sentences.push(outage.obstacle);
+        if outage.service.is_essential() {
+            break;
+        }
+    }
+    if let Some(stall) = instance.stall(path) {
+        sentences.push(format!("Even a fair schedule without further faults misses the goal that {}.", stall.goal));
+    }
+    if sentences.is_empty() {
+        return String::new();
+    }
+    paragraph(&format!("The routine steps do not end this harm. {}", sentences.join(" ")))
 }
 
 /// How the path can continue.

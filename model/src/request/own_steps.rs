@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use crate::error::CliError;
 use crate::render::scenario::{listed, next_actions};
+use crate::route::run_code::CodedRun;
 
 /// The most values that are tried for one bound.
 const MOST_OPTIONS: usize = 8;
@@ -19,6 +20,9 @@ pub(crate) struct OwnSteps {
     /// Take these actions, as the explorer's URL lists them; 0 is the initial state
     #[arg(long, value_name = "INDICES")]
     path: Option<Indices>,
+    /// With PROTOCOL/VARIANT: take the bounds and the actions from this code, which a hunt has printed
+    #[arg(long, value_name = "CODE", conflicts_with = "path")]
+    run: Option<String>,
     /// Take the action with these words or this number, as in "elects B"; repeat it for each step after --path or a file
     #[arg(long = "step", value_name = "WORDS")]
     steps: Vec<String>,
@@ -27,6 +31,28 @@ pub(crate) struct OwnSteps {
 impl OwnSteps {
     pub(crate) fn is_empty(&self) -> bool {
         self.path.is_none() && self.steps.is_empty()
+    }
+
+    /// Replaces `--run` by what it stands for: the configuration's name, the property and the path.
+    pub(crate) fn expand_run(
+        &mut self,
+        name: &mut String,
+        violates: &mut Option<String>,
+        registry: &Registry,
+    ) -> Result<(), CliError> {
+        let Some(code) = self.run.take() else { return Ok(()) };
+        let wrong_name = |error| CliError::Invalid(format!("--run needs the design that the hunt has printed: {error}"));
+        let base = registry.least_bounds(name).map_err(wrong_name)?;
+        let general = registry.compared(&Question { base: base.clone(), ..Question::default() })?;
+        let run = CodedRun::read(&code, &general).ok_or_else(|| {
+            CliError::Invalid(format!(
+                "--run {code} is no run of {name}. It is incomplete, or comes from another model or version; repeat the hunt"
+            ))
+        })?;
+        *name = Question { base, bounds: run.bounds, ..Question::default() }.to_string();
+        *violates = violates.take().or(run.property);
+        self.path = Some(run.path);
+        Ok(())
     }
 
     pub(crate) fn has_path(&self) -> bool {

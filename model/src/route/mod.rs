@@ -7,6 +7,7 @@
 //! | `designs` | the overview and the KIPs' comparisons, from `model/data/designs.yaml` |
 //! | `comparison` | the tables of a KIP or a bug |
 //! | `proposal` | the names of the designs that the KIPs discussed |
+//! | `run_code` | the short form of a run |
 //! | `nouns` | the words for the bounds |
 
 mod comparison;
@@ -14,6 +15,7 @@ pub(crate) mod designs;
 pub(crate) mod named;
 pub(crate) mod nouns;
 pub(crate) mod proposal;
+pub(crate) mod run_code;
 mod traced;
 
 use fencepost_bugs::Bug;

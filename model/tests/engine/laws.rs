@@ -4,6 +4,7 @@ mod assessments;
 mod pinned_hunts;
 mod policy;
 mod reviews;
+mod shipped_fixes;
 
 use std::fs;
 

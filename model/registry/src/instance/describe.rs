@@ -3,11 +3,13 @@
 use std::net::SocketAddr;
 
 use fencepost_engine::drawing::diagram;
+use fencepost_engine::outcome::Compared;
 use fencepost_engine::path::{Indices, PathError};
 use fencepost_engine::protocol::Catalogue;
 use fencepost_engine::script::Script;
 use fencepost_engine::timeline::{Timeline, words};
 use fencepost_engine::world::World;
+use fencepost_fixtures::service::Service;
 use stateright::Model;
 
 use super::Typed;
@@ -54,12 +56,30 @@ impl<P: Catalogue> Describe for Typed<P> {
     }
 }
 
+/// What the last state of a path means for clients, whatever the properties say.
+#[derive(Clone, Debug, Default)]
+pub struct Ending {
+    pub has_lost_record: bool,
+    /// The most essential service comes first.
+    pub outages: Vec<Outage>,
+}
+
+/// A client's request that fails.
+#[derive(Clone, Debug)]
+pub struct Outage {
+    pub service: Service,
+    /// What blocks it, in sentences.
+    pub obstacle: String,
+}
+
 /// The views that only the program with the model can give.
 pub trait Views {
     /// Returns the sequence diagram of a path as Mermaid text.
     fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
     /// For each step of a path, the lines in which a user's phrase is looked for.
     fn words_on(&self, path: &Indices) -> Result<Vec<Vec<String>>, PathError>;
+    /// The path must come from this configuration, and should end at rest.
+    fn ending(&self, path: &Indices) -> Ending;
     /// Serves Stateright's explorer, and blocks while it runs.
     fn serve(&self, address: SocketAddr);
 }
@@ -77,6 +97,21 @@ impl<P: Catalogue> Views for Typed<P> {
             Some(words(&world.protocol, before, (*action)?, &pair[1].0))
         });
         Ok(steps.collect())
+    }
+
+    fn ending(&self, path: &Indices) -> Ending {
+        let world = World::new(self.0.protocol.without_conditions());
+        let states = (self.1.compiled.walk)(&world, path).expect("the path comes from this configuration");
+        let (last, _) = &states[path.steps()];
+        let model = world.protocol.compared();
+        let impact = model.outcome(&world, last);
+        let mut outages = Vec::new();
+        for service in [Service::Leader, Service::Writes, Service::Deletion, Service::Reassignment] {
+            if impact.services >> service as u8 & 1 == 0 {
+                outages.extend(Some(String::new()).map(|obstacle| Outage { service, obstacle })); // OBSTACLE
+            }
+        }
+        Ending { has_lost_record: impact.lost != 0, outages }
     }
 
     fn serve(&self, address: SocketAddr) {

@@ -10,7 +10,7 @@ mod typed;
 mod variation;
 
 pub use self::claims::{Claims, Property};
-pub use self::describe::{Describe, Views};
+pub use self::describe::{Describe, Ending, Outage, Views};
 pub use self::paths::{Labelled, Paths};
 pub use self::sampling::{Sampling, Simulation};
 pub use self::search::{Found, Lean, Query, Search, Surveys, Until};

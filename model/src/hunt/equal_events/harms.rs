@@ -3,14 +3,17 @@
 //! A harm that violates a property gets the entry of its cause. That name only explains it: the entry is added even if the
 //! baseline has the same cause after other events.
 
+use fencepost_bugs::Bug;
 use fencepost_engine::comparison::{Avoided, Harm, Harmful, Timing};
 use fencepost_engine::flags::ones;
 use fencepost_engine::keys::{About, text};
+use fencepost_registry::Outage;
 use fencepost_registry::config::Question;
 
-use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired};
+use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired, trigger_of};
 use crate::compare::{Compared, Sides};
 use crate::hunt::Entry;
+use crate::hunt::kind::HarmKind;
 use crate::hunt::patch::Runs;
 use crate::hunt::review::Reviewer;
 use crate::hunt::watch::locked;
@@ -23,8 +26,15 @@ pub(crate) struct Cost {
     pub(crate) harmful: Harmful,
     /// The name of the user's rule, mutant or patch without which the same events are harmless.
     pub(crate) cause: String,
+    /// The known bug that does the harm. Like the kind, it is set at the end of the comparison.
+    pub(crate) known: Option<Cause>,
+    pub(crate) kind: HarmKind,
+    /// For an outage, the service whose lack blocks the request. Without a leader, no other request succeeds.
+    pub(crate) outage: Option<Outage>,
     /// The policy's ruling on this harm with this cause.
     ruling: Ruling,
+    /// The short command that shows it.
+    pub(in crate::hunt) command: String,
     /// In the report of a patch, its steps on both sides.
     pub(in crate::hunt) runs: Option<Runs>,
 }
@@ -37,6 +47,12 @@ impl Cost {
     pub(crate) fn fails(&self) -> bool {
         self.ruling.fails
     }
+}
+
+fn outage_of(sides: &Sides, harmful: &Harmful) -> Option<Outage> {
+    let Harm::Lacks(service) = harmful.harm else { return None };
+    let outages = sides.changed.instance.local()?.ending(&harmful.path).outages;
+    outages.into_iter().find(|outage| outage.service.is_essential() || outage.service == service)
 }
 
 impl Reviewer<'_> {
@@ -54,7 +70,39 @@ impl Reviewer<'_> {
         }
         let pair = Accepted { harm: harm_name(harmful.harm).to_owned(), cause };
         let ruling = self.hunt.policy.judge(question::Harm::Cost(&pair));
-        costs.push(Cost { sides: sides.clone(), harmful: harmful.clone(), cause: pair.cause, ruling, runs: None });
+        costs.push(Cost {
+            sides: sides.clone(),
+            harmful: harmful.clone(),
+            cause: pair.cause,
+            known: None,
+            kind: HarmKind::Introduced,
+            outage: outage_of(sides, harmful),
+            ruling,
+            command: String::new(),
+            runs: None,
+        });
+    }
+
+    /// A finding whose events are on the cost's path and whose fix removes it. A known limit without a fix has only its
+    /// events, so it counts if the change also adds one of its violations.
+    pub(in crate::hunt) fn known_cause_of(&self, cost: &Cost, entries: &[Entry]) -> Option<Cause> {
+        let design = self.pair.design;
+        let Cost { sides, harmful, .. } = cost;
+        let events = sides.changed.instance.events_on(&harmful.path, 0);
+        let removes = |fix: &Repair| self.has_harm(sides, &repaired(&sides.question, [fix]), harmful) == Some(false);
+        for fix in design.repairs.iter().filter(|fix| fix.keeps_change(&design.config)) {
+            let finding = fix.findings(design.config.model()).find(|finding| trigger_of(finding).is_on(&events));
+            if finding.is_some() && removes(fix) {
+                return finding.map(Cause::Finding);
+            }
+        }
+        let is_loss = harmful.harm == Harm::Loses;
+        let fits = |limit: &&'static Bug| {
+            let harm = limit.reporting_finding().unwrap_or(limit).harm;
+            limit.rule.is_none() && (harm == fencepost_bugs::Harm::Loss) == is_loss && trigger_of(limit).is_on(&events)
+        };
+        let added = entries.iter().filter(|entry| entry.is_added());
+        added.filter_map(|entry| entry.cause().limit()).find(fits).map(Cause::Limit)
     }
 
     /// The violation that describes the harm. A loss outside the properties' conditions has none, because the question

@@ -9,7 +9,7 @@ use indexmap::{IndexMap, IndexSet};
 use super::comparison;
 use super::grid::{self, Totals, cell, holds, violated};
 use super::rejected;
-use crate::cause::Length;
+use crate::cause::{Diagnosis, Length};
 use crate::check::outcome::{CheckResult, Run};
 use crate::check::progress::short;
 use crate::render::bug::{run_or_read, withdrawal};
@@ -114,21 +114,24 @@ impl<'a> Compared<'a> {
 
     /// What the fix does to the rows, and then what the user's change does to the fixed design.
     pub(super) fn totals(&self) -> Option<String> {
-        let of_step = |earlier, later| {
-            let pairs = self.tables.iter().filter_map(|table| Some((table, table.run(earlier)?, table.run(later)?)));
-            let mut totals = None::<Totals>;
-            for (table, before, after) in pairs {
-                table.rows.iter().for_each(|id| totals.get_or_insert_default().add(before, after, id));
-            }
-            totals.map(|totals| totals.text())
-        };
-        let of_change = of_step(Column::With, Column::Change).map(|text| format!("; with the change, {text}"));
-        Some(of_step(Column::Before, Column::With)? + &of_change.unwrap_or_default())
+        let of_change = self.totals_between(Column::With, Column::Change);
+        let of_change = of_change.map_or_default(|text| format!("; with the change, {text}"));
+        Some(self.totals_between(Column::Before, Column::With)? + &of_change)
+    }
+
+    fn totals_between(&self, earlier: Column, later: Column) -> Option<String> {
+        let pairs = self.tables.iter().filter_map(|table| Some((table, table.run(earlier)?, table.run(later)?)));
+        let mut totals = None::<Totals>;
+        for (table, before, after) in pairs {
+            table.rows.iter().for_each(|id| totals.get_or_insert_default().add(before, after, id));
+        }
+        totals.map(|totals| totals.text())
     }
 
     pub(super) fn text(&self, verbose: bool, alternatives: bool) -> String {
         let (table, notes) = self.table();
-        let mut out = format!("{}\n{table}\n", hanging("", &self.headline()));
+        let word = if self.comparison.kip.is_some() { format!("{}  ", self.word()) } else { String::new() };
+        let mut out = format!("{}\n{table}\n", hanging(&word, &self.headline()));
         out.extend(self.bugs().map(|bug| self.explanation(bug)));
         out.extend(notes);
         out.extend(self.tables.iter().filter_map(|table| self.other_failures(table)).collect::<IndexSet<_>>());
@@ -170,6 +173,35 @@ impl<'a> Compared<'a> {
         out + "\n"
     }
 
+    /// The word for the exit code, unless only something else that the user has named is to blame for that.
+    fn word(&self) -> &'static str {
+        let is_confirmed = self.bugs().all(|bug| self.confirmation(bug).is_some());
+        let passes = is_confirmed && self.tables.iter().flat_map(Filled::all).all(Run::passes);
+        match self.outcome.conclusion().exit_code() {
+            0 => "PASS",
+            1 if passes && self.outcome.runs().iter().any(|run| run.job.is_asked && !run.passes()) => "PASS",
+            1 => "FAIL",
+            _ => "ERROR",
+        }
+    }
+
+    /// What the table shows besides the KIP's own bug, in sentences that each start with a space.
+    fn remainder(&self) -> String {
+        let mut others = IndexSet::new();
+        for table in &self.tables {
+            let Some(run) = table.run(Column::With) else { continue };
+            let causes = table.rows.iter().filter_map(|id| run.causes.get(id));
+            others.extend(causes.filter(|cause| !self.bugs().any(|bug| bug.is_cause(cause))).map(Diagnosis::name));
+        }
+        let mut text = match others.len() {
+            0 => String::new(),
+            1 => " One other bug remains.".to_owned(),
+            number => format!(" {number} other bugs remain."),
+        };
+        text.extend(self.totals_between(Column::With, Column::Change).map(|totals| format!(" With the change: {totals}.")));
+        text
+    }
+
     fn headline(&self) -> String {
         let label = |bug: &NamedBug| bug.past().map_or_else(|| bug.name(), fencepost_bugs::Bug::label);
         let (name, first) = (&self.comparison.name, &self.comparison.bugs[0].0);
@@ -178,7 +210,7 @@ impl<'a> Compared<'a> {
             if self.bugs().all(|bug| self.confirmation(bug).is_some()) { "" } else { "This run did not confirm that " };
         let bugs: Vec<_> =
             self.bugs().map(|bug| label(bug).trim_start_matches(&format!("{name}, ")).to_owned()).collect();
-        format!("{doubt}{name} {} ({}).", kip.achieves, bugs.join("; "))
+        format!("{doubt}{name} {} ({}).{}", kip.achieves, bugs.join("; "), self.remainder())
     }
 
     /// The name of the first column that has this run, after that of the KIP or the bug.

@@ -5,6 +5,7 @@ use indexmap::IndexSet;
 use crate::cause::{Cause, Diagnosis};
 use crate::check::outcome::Run;
 use crate::check::scope::Standing;
+use crate::compare::Compared;
 use crate::render::steps::counted;
 use crate::render::text::{COLUMNS, aligned};
 
@@ -64,6 +65,8 @@ pub(super) fn table(rows: &[Vec<String>]) -> String {
 #[derive(Default)]
 pub(super) struct Totals {
     fixed: usize,
+    /// These hold, but the later design still takes the faulty step of their bug.
+    partly: usize,
     left: usize,
     broken: usize,
     /// Those that are left, and that the later design also violates in a way that the earlier one cannot.
@@ -79,6 +82,7 @@ impl Totals {
     pub(super) fn add(&mut self, before: &Run, after: &Run, id: &str) {
         match [before, after].map(|run| run.violation(id).is_some()) {
             [false, _] if after.effects.adds(id) => self.broken += 1,
+            [true, false] if after.effects.of_baseline.get(id).is_some_and(Compared::is_partial) => self.partly += 1,
             [true, false] if holds(after, id) => self.fixed += 1,
             [true, false] => self.undecided += 1,
             [_, true] => {
@@ -96,13 +100,14 @@ impl Totals {
 
     /// As in "2 properties fixed, 1 left to KIP-320, 0 broken".
     pub(super) fn text(&self) -> String {
-        let Self { fixed, left, broken, worse, undecided, causes } = self;
+        let Self { fixed, partly, left, broken, worse, undecided, causes } = self;
         let worse = if *worse == 0 { String::new() } else { format!(", {worse} with an added bug") };
         let undecided = if *undecided == 0 { String::new() } else { format!(", {undecided} undecided") };
+        let partly = if *partly == 0 { String::new() } else { format!(", {partly} whose bug keeps its faulty step") };
         let only = causes.first().and_then(Option::as_ref).filter(|_| causes.len() == 1);
         let cause = only.map_or_default(|cause| format!(" to {cause}"));
         format!(
-            "{fixed} {} fixed, {left} left{cause}, {broken} broken{worse}{undecided}",
+            "{fixed} {} fixed, {left} left{cause}, {broken} broken{worse}{partly}{undecided}",
             if *fixed == 1 { "property" } else { "properties" }
         )
     }

@@ -105,7 +105,7 @@ fn harmful_changes(registry: &Registry) -> Vec<String> {
     for cost in Cost::all() {
         all.insert(format!("{}/latest --rule {}", cost.model, cost.rule));
     }
-    for bug in Bug::all().filter(|bug| Repair::of(bug).is_some()) {
+    for bug in Bug::of_kafka().iter().filter(|bug| Repair::of(bug).is_some()) {
         if MODELS.iter().any(|model| model.name() == bug.protocol) && bug.rule.is_some() {
             all.insert(format!("{}/fixed --rule {}=undone", bug.protocol, bug.name));
         }
