@@ -31,10 +31,7 @@ impl<S: Side> Comparison<'_, S> {
             }
             fixes.push(hiding.cause.repair().filter(|fix| self.design.keeps_change(fix) && !fixes.contains(fix))?);
             let alone = self.find(own, cause, case, &[repaired(&case.question, &fixes)]).ok()??;
-            let design = Repaired { side: self.design, fixes: &fixes };
-            let baseline = Repaired { side: self.baseline, fixes: &fixes };
-            let comparison = Comparison { design: &design, baseline: &baseline, limits: self.limits };
-            compared = comparison.judge(origin, cause, &alone);
+            compared = self.judge_with(&fixes, origin, cause, &alone);
         }
         if fixes.is_empty() || compared.effect == Effect::Unchanged {
             return None;
@@ -43,7 +40,15 @@ impl<S: Side> Comparison<'_, S> {
         if let Presence::Avoided { witness, .. } = &mut compared.presence {
             *witness = case.clone();
         }
-        Some(Compared { other: first.other.clone(), parting: None, shared_fixes: fixes, ..compared })
+        Some(Compared { other: first.other.clone(), parting: None, ..compared })
+    }
+
+    /// Like [`Self::judge`], for a violation that its side has with these fixes. The other side gets them too.
+    pub(crate) fn judge_with(&self, fixes: &[Repair], origin: Origin, cause: &Cause, case: &Case) -> Compared {
+        let design = Repaired { side: self.design, fixes };
+        let baseline = Repaired { side: self.baseline, fixes };
+        let comparison = Comparison { design: &design, baseline: &baseline, limits: self.limits };
+        Compared { shared_fixes: fixes.to_vec(), ..comparison.judge(origin, cause, case) }
     }
 }
 

@@ -2,17 +2,18 @@
 
 use std::fmt::Write;
 
+use fencepost_bugs::Bug;
 use fencepost_engine::comparison;
 use indexmap::IndexSet;
 
 use super::details::{harm_in_values, with_noun};
 use super::equal_events::Cost;
 use super::kind::HarmKind;
+use super::recorded::RecordedHarm;
 use super::rows::{Harm, Row, Verdict, rows};
 use super::{HuntResult, Judged};
 use crate::cause::Length;
 use crate::compare::Presence;
-use crate::question::UnsafeRule;
 use crate::render::steps::counted;
 use crate::render::text::hanging;
 
@@ -97,7 +98,8 @@ fn line(row: &Row<'_>, outcome: &HuntResult) -> Line {
         }
         Harm::Violation(judged) => of_violation(judged, row.verdict),
         Harm::Cost(cost) => of_cost(cost, row, outcome),
-        Harm::OnCluster(loss) => of_cluster(loss, row.verdict),
+        Harm::Recorded(harm) => of_recorded(harm, row.verdict),
+        Harm::Unseen(bug) => return of_unseen(bug, row.verdict),
     };
     let mut others: IndexSet<_> = row.harms.iter().map(name_of).collect();
     others.shift_remove_index(0);
@@ -117,7 +119,8 @@ fn name_of<'a>(harm: &Harm<'a>) -> &'a str {
     match harm {
         Harm::Violation(judged) => judged.entry.case.property_name(),
         Harm::Cost(cost) => cost.name(),
-        Harm::OnCluster(loss) => &loss.pair.harm,
+        Harm::Recorded(harm) => &harm.pair.harm,
+        Harm::Unseen(bug) => bug.name,
     }
 }
 
@@ -191,12 +194,21 @@ fn of_cost(cost: &Cost, row: &Row<'_>, outcome: &HuntResult) -> Line {
     Line { word: row.verdict.word(), name, result, sentence: Some(sentence), command: Some(cost.command.clone()) }
 }
 
-fn of_cluster(loss: &UnsafeRule, verdict: Verdict) -> Line {
+fn of_recorded(harm: &RecordedHarm, verdict: Verdict) -> Line {
     Line {
         word: verdict.word(),
-        name: loss.pair.harm.clone(),
-        result: format!("on a cluster, because of {}; no model shows it", loss.pair.cause),
-        sentence: Some(format!("The rule {}.", loss.cost.it)),
-        command: Some(loss.command()),
+        name: harm.name.clone(),
+        result: format!("{}; no model shows that harm", harm.title),
+        sentence: Some(harm.sentence.clone()),
+        command: Some(harm.command.clone()),
     }
+}
+
+fn of_unseen(bug: &Bug, verdict: Verdict) -> Line {
+    let result = if verdict == Verdict::Fixed {
+        format!("{}. That step is gone, but the model shows no harm of it.", bug.title)
+    } else {
+        "the design has its fix, but no run of the baseline showed the bug".to_owned()
+    };
+    Line { word: verdict.word(), name: bug.name.to_owned(), result, sentence: None, command: None }
 }

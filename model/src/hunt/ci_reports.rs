@@ -6,7 +6,7 @@ use std::time::Duration;
 use fencepost_fixtures::program::escape_markdown;
 use fencepost_run::junit::{self, Status, Suite};
 
-use super::details::{UNMET, cost_details, cost_title, details, loss_details, loss_title, title, unmet_details};
+use super::details::{UNMET, cost_details, cost_title, details, recorded_details, recorded_title, title, unmet_details};
 use super::patch::Unshared;
 use super::report::{coverage, entries_in_full, heading, headline, text, totals, unjudged};
 use super::{HuntResult, brief, conclusion, differences};
@@ -29,9 +29,9 @@ fn suite(outcome: &HuntResult) -> Suite {
         let status = if cost.fails() { Status::Failed } else { Status::Skipped };
         cases.push(junit::Case::new(cost.name(), status).because(cost_title(cost), cost_details(outcome, cost)));
     }
-    for loss in &outcome.cluster_losses {
-        let status = if loss.ruling.fails { Status::Failed } else { Status::Skipped };
-        cases.push(junit::Case::new(loss.pair.to_string(), status).because(loss_title(loss), loss_details(loss)));
+    for harm in &outcome.recorded {
+        let status = if harm.ruling.fails { Status::Failed } else { Status::Skipped };
+        cases.push(junit::Case::new(harm.pair.to_string(), status).because(recorded_title(harm), recorded_details(harm)));
     }
     if !outcome.label.unmet.is_empty() {
         cases.push(junit::Case::new("expect", Status::Failed).because(UNMET.to_owned(), unmet_details(outcome)));

@@ -163,7 +163,7 @@ impl<'a> PinnedDesign<'a> {
         let mut words = vec!["show".to_owned(), design.to_owned()];
         words.extend(typed.rules.iter().flat_map(|(key, value)| ["--rule".to_owned(), format!("{key}={value}")]));
         words.extend(typed.unconditional.then(|| "--unconditional".to_owned()));
-        words.extend(["--run".to_owned(), run.code(&self.general)?]);
+        words.extend(["--run".to_owned(), run.code(&typed.base, self.diagnoser.registry)?]);
         let words: Vec<_> = words.iter().map(|word| quoted(word)).collect();
         Some(format!("{} {}", program(), words.join(" ")))
     }

@@ -10,10 +10,11 @@ use fencepost_registry::config::ComparedConfig;
 
 use super::equal_events::Cost;
 use super::kind::HarmKind;
+use super::recorded::RecordedHarm;
 use super::{Entry, HuntResult, Judged};
 use crate::cause::{Case, Cause, Length, rejected_in};
 use crate::compare::{Compared, Effect, Presence};
-use crate::question::{Accepted, UnsafeRule};
+use crate::question::Accepted;
 use crate::render::scenario::quoted;
 use crate::render::steps::counted;
 use crate::render::text::{hanging, numbered, paragraph};
@@ -65,21 +66,21 @@ pub(super) fn cost_command(cost: &Cost) -> String {
     format!("{} --path {}", show(&cost.sides.changed), cost.harmful.path)
 }
 
-pub(super) fn loss_title(loss: &UnsafeRule) -> String {
-    let lead = if loss.ruling.fails { lead(HarmKind::Introduced) } else { ACCEPTED };
-    format!("{lead}: on a cluster, {} loses a record that the baseline keeps", loss.cost.rule)
+pub(super) fn recorded_title(harm: &RecordedHarm) -> String {
+    let lead = if harm.ruling.fails { lead(HarmKind::Introduced) } else { ACCEPTED };
+    format!("{lead}: {}", harm.title)
 }
 
-pub(super) fn loss_description(loss: &UnsafeRule) -> String {
-    let mut text = format!("The rule {}. No model shows that loss.", loss.cost.it);
-    if loss.ruling.fails {
-        let _ = write!(text, " {}", Accepted::advice(std::slice::from_ref(&loss.pair)));
+pub(super) fn recorded_description(harm: &RecordedHarm) -> String {
+    let mut text = format!("{} No model shows that harm.", harm.sentence);
+    if harm.ruling.fails {
+        let _ = write!(text, " {}", Accepted::advice(std::slice::from_ref(&harm.pair)));
     }
     text
 }
 
-pub(super) fn loss_details(loss: &UnsafeRule) -> String {
-    format!("{}{}  {}\n", paragraph(&loss_description(loss)), paragraph(loss.evidence()), loss.command())
+pub(super) fn recorded_details(harm: &RecordedHarm) -> String {
+    format!("{}{}  {}\n", paragraph(&recorded_description(harm)), paragraph(&harm.evidence), harm.command)
 }
 
 pub(super) fn unmet_details(outcome: &HuntResult) -> String {
@@ -172,7 +173,7 @@ pub(super) fn comparison(outcome: &HuntResult, judged: &Judged) -> String {
     });
     if !compared.shared_fixes.is_empty() {
         let fixes: Vec<_> = compared.shared_fixes.iter().map(ToString::to_string).collect();
-        sentences.push(format!("Another bug fails the same steps, so both designs ran {}.", fixes.join(" and ")));
+        sentences.push(format!("Another bug hides it, so both designs ran {}.", fixes.join(" and ")));
     }
     if entry.kind == Some(HarmKind::TradeOff) {
         sentences.push("This outage also follows the steps with which the baseline loses a record.".to_owned());

@@ -12,16 +12,16 @@ use super::equal_events::FoundDifference;
 use super::patch::{Runs, Unshared};
 use super::brief::table;
 use super::details::{
-    command, comparison, cost_command, cost_description, cost_title, description, loss_description, loss_title,
+    command, comparison, cost_command, cost_description, cost_title, description, recorded_description, recorded_title,
     raised_budgets, stall, title,
 };
 use super::kind::HarmKind;
+use super::recorded::RecordedHarm;
 use super::report::{headline, totals};
 use super::{HuntResult, Judged, differences};
 use crate::cause::{Cause, CauseKeys};
 use crate::check::verdict::Answer;
 use crate::compare::{Compared, Effect};
-use crate::question::UnsafeRule;
 
 /// The result of one hunt.
 #[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
@@ -54,9 +54,11 @@ pub(crate) struct HuntReport {
     pub(crate) verdicts: Vec<HuntVerdict>,
     /// The baseline's violations that the change fixes, or for which that is undecided.
     pub(crate) fixed: Vec<HuntVerdict>,
+    /// The past bugs whose fix the change applies, but of which no run of the baseline was found.
+    fixed_without_run: Vec<String>,
     /// The worst of the `costs` that the change adds.
     pub(crate) cost: Option<ReportedCost>,
-    /// The harms that only the change has after the same events, in the model or on a cluster.
+    /// The harms that only the change has after the same events, in the model, on a cluster or in Kafka's history.
     pub(crate) costs: Vec<ReportedCost>,
     /// What clients see differently. It never fails the hunt.
     pub(crate) differences: Vec<ReportedDifference>,
@@ -93,7 +95,7 @@ impl HuntReport {
             verdict
         };
         let mut costs: Vec<_> = outcome.costs.iter().map(|cost| ReportedCost::of(cost, outcome)).collect();
-        costs.extend(outcome.cluster_losses.iter().map(|loss| ReportedCost::of_loss(loss, outcome)));
+        costs.extend(outcome.recorded.iter().map(|harm| ReportedCost::of_recorded(harm, outcome)));
         Self {
             unmet: outcome.label.unmet.clone(),
             name: outcome.label.name.clone(),
@@ -108,6 +110,7 @@ impl HuntReport {
             baseline: outcome.is_changed.then(|| outcome.variant.clone()),
             verdicts: outcome.entries.iter().map(|entry| compared(entry, entry.ruling.fails)).collect(),
             fixed: outcome.fixed.iter().map(|entry| compared(entry, false)).collect(),
+            fixed_without_run: outcome.unseen.iter().map(|unseen| unseen.bug.name.to_owned()).collect(),
             cost: costs.first().cloned(),
             costs,
             differences: outcome.differences.iter().map(|one| ReportedDifference::of(one, &outcome.variant)).collect(),
@@ -270,7 +273,7 @@ pub(crate) struct ReportedCost {
     obstacle: Option<String>,
     /// The events that lead to it.
     pub(crate) events: Vec<String>,
-    /// The design's steps as action indices. A loss that only a cluster has shown has none.
+    /// The design's steps as action indices. A harm that no model shows has none.
     pub(crate) path: String,
     /// For the review of a patch, the steps in both programs.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -302,23 +305,23 @@ impl ReportedCost {
         }
     }
 
-    fn of_loss(loss: &UnsafeRule, outcome: &HuntResult) -> Self {
+    fn of_recorded(harm: &RecordedHarm, outcome: &HuntResult) -> Self {
         Self {
             configuration: outcome.configurations[0].clone(),
             other_configuration: outcome.configurations[1].clone(),
-            harm: loss_title(loss),
+            harm: recorded_title(harm),
             ending: None,
-            description: loss_description(loss),
-            name: loss.pair.harm.clone(),
-            cause: loss.pair.cause.clone(),
+            description: recorded_description(harm),
+            name: harm.pair.harm.clone(),
+            cause: harm.pair.cause.clone(),
             kind: Some(HarmKind::Introduced),
             known_bug: None,
             obstacle: None,
-            events: vec![loss.evidence().trim_end_matches('.').to_owned()],
+            events: vec![harm.evidence.trim_end_matches('.').to_owned()],
             path: String::new(),
             runs: None,
-            command: loss.command(),
-            as_expected: !loss.ruling.fails,
+            command: harm.command.clone(),
+            as_expected: !harm.ruling.fails,
         }
     }
 }

@@ -1,11 +1,14 @@
 //! Says which kind of harm a change adds. The kind explains a harm, and never decides whether it fails.
 
+#![expect(clippy::similar_names, reason = "a case has a cause")]
+
 use std::collections::BTreeSet;
 
 use fencepost_bugs::limits::KnownLimits;
 use fencepost_bugs::{Bug, Status};
 use fencepost_engine::comparison::Harm;
 use fencepost_fixtures::service::Service;
+use fencepost_registry::config::Question;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -14,8 +17,8 @@ use super::design::PinnedDesign;
 use super::equal_events::Cost;
 use crate::bugs::Presence;
 use crate::bugs::presence::model_shows;
-use crate::cause::Cause;
-use crate::compare::Side;
+use crate::cause::{Case, Cause};
+use crate::compare::{Causes, Side, has_fix_of};
 use crate::question::harm_name;
 use crate::route::release_of;
 
@@ -52,7 +55,7 @@ impl<'k> Kinds<'k> {
     pub(super) fn of_violation(&self, entry: &Entry) -> HarmKind {
         let known = entry.diagnosis.known();
         let has_run = |cause| self.baseline.searched(self.of_baseline).elsewhere(cause, &entry.case).is_some();
-        if known.is_some_and(|cause| self.is_in_release(cause) || has_run(cause)) {
+        if known.is_some_and(|cause| self.is_in_release(cause) || has_run(cause) || self.finds(cause, entry)) {
             return HarmKind::Sooner;
         }
         let is_trade = !entry.loses() && self.instead_of_losses.contains(entry.case.property_name());
@@ -67,6 +70,35 @@ impl<'k> Kinds<'k> {
         let outage = cost.outage.as_ref().map(|outage| harm_name(Harm::Lacks(outage.service)));
         let is_trade = outage.is_some_and(|name| self.instead_of_losses.contains(name));
         if is_trade { HarmKind::TradeOff } else { HarmKind::Introduced }
+    }
+
+    /// Searches the baseline for a bug whose fix it lacks: in the bounds of that bug's stored paths, and then in those of
+    /// the design's violation with one more event.
+    fn finds(&self, cause: &Cause, entry: &Entry) -> bool {
+        let side = self.baseline.searched(self.of_baseline);
+        let (case, name) = (&entry.case, entry.name());
+        if has_fix_of(&side, cause, case) {
+            return false;
+        }
+        let mut places = Vec::new();
+        for stored in self.baseline.stored.iter().filter(|stored| stored.about == name && !stored.is_boundary) {
+            let bounds = self.baseline.bounds_of(&stored.bounds, &stored.config);
+            places.extend(bounds.into_iter().map(|(question, _)| (question, stored.property)));
+        }
+        for raised in side.raised_budgets(&case.config) {
+            let mut larger = side.own(&case.question);
+            larger.bounds.push(raised);
+            places.push((larger, case.property));
+        }
+        let diagnoser = &self.baseline.diagnoser;
+        let is_own = |other: &Case| diagnoser.diagnose(other).name() == name;
+        places.into_iter().any(|(question, property)| {
+            let search = |question: &Question| side.violation(question, property, &diagnoser.limits);
+            let Ok(Some(first)) = search(&question) else { return false };
+            let causes = Causes::behind(first, diagnoser, &search, &|diagnosis, _| diagnosis.name() != name);
+            let found = causes.found.iter().filter(|(diagnosis, _)| diagnosis.name() == name);
+            found.filter_map(|(_, case)| diagnoser.moved(case, question.clone())).any(|case| is_own(&case))
+        })
     }
 
     /// True if the baseline is a release that the catalogue or a recorded run gives this bug.

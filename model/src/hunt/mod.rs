@@ -28,7 +28,8 @@
 //! | `ladder` | the order of the exhaustive searches |
 //! | `blame` | whether the change adds one violation |
 //! | `review` | the second phase |
-//! | `fixed_bugs` | a run of each past bug whose fix the change applies |
+//! | `past_bugs` | the bugs whose fix only one design has |
+//! | `recorded` | the harms that no model shows |
 //! | `kind` | whether an added harm is introduced, a trade-off or only sooner |
 //! | `equal_events` | the harm that only the change has after the same events |
 //! | `patch` | what only the review of a patch needs |
@@ -57,14 +58,15 @@ mod differences;
 pub(crate) mod enlarged;
 pub(crate) mod equal_events;
 mod find;
-mod fixed_bugs;
 pub(crate) mod found;
 pub(crate) mod json;
 pub(crate) mod kind;
 pub(crate) mod ladder;
+mod past_bugs;
 pub(crate) mod patch;
 mod permitted;
 pub(crate) mod plan;
+mod recorded;
 pub(crate) mod report;
 pub(crate) mod result;
 mod review;

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::details::{
-    UNMET, command, cost_details, cost_title, details, loss_details, loss_title, title, unmet_details, with_noun,
+    UNMET, command, cost_details, cost_title, details, recorded_details, recorded_title, title, unmet_details, with_noun,
 };
 use super::kind::HarmKind;
 use super::patch::Unshared;
@@ -123,7 +123,7 @@ fn is_same_program(outcome: &HuntResult) -> bool {
         && outcome.coverage.equal_events.as_ref().is_some_and(|covered| !covered.is_empty() && covered.with_effect == 0)
         && outcome.fixed.is_empty()
         && outcome.costs.is_empty()
-        && outcome.cluster_losses.is_empty()
+        && outcome.recorded.is_empty()
         && outcome.differences.is_empty()
         && outcome.entries.iter().all(|one| one.entry.effect() == Some(Effect::Unchanged))
 }
@@ -258,9 +258,9 @@ fn everything_in_full(outcome: &HuntResult) -> String {
         let word = if cost.fails() { "FAIL  " } else { "KNOWN " };
         let _ = write!(out, "\n{word}{}\n{}", cost_title(cost), cost_details(outcome, cost));
     }
-    for loss in &outcome.cluster_losses {
-        let word = if loss.ruling.fails { "FAIL  " } else { "KNOWN " };
-        let _ = write!(out, "\n{word}{}\n{}", loss_title(loss), loss_details(loss));
+    for harm in &outcome.recorded {
+        let word = if harm.ruling.fails { "FAIL  " } else { "KNOWN " };
+        let _ = write!(out, "\n{word}{}\n{}", recorded_title(harm), recorded_details(harm));
     }
     out += &entries_in_full(outcome, &|_| true);
     for entry in &outcome.fixed {

@@ -10,12 +10,13 @@ use super::details::{command, cost_command};
 use super::equal_events::{self, Cost, EqualEvents};
 use super::find::Findings;
 use super::patch::{Runs, Unshared};
-use super::review::Review;
+use super::recorded::RecordedHarm;
+use super::review::{Review, UnseenFix};
 use super::untested::idle_changes;
 use super::watch::Ending;
 use super::{Entry, Hunt};
 use crate::check::counterexample::Counterexample;
-use crate::question::{Harm, Policy, Ruling, Standing, UnsafeRule, Violation, change_in_words, name_of_change};
+use crate::question::{Harm, Policy, Ruling, Standing, Violation, change_in_words, name_of_change};
 use crate::route::design_in_words;
 
 /// What a report calls a hunt, and what it says about the design's files.
@@ -130,8 +131,9 @@ pub struct HuntResult {
     pub fixed: Vec<Judged>,
     /// The harms of the change that no property describes, the worst first.
     pub(crate) costs: Vec<Cost>,
-    /// The losses of the user's rules that only a cluster has shown.
-    pub(super) cluster_losses: Vec<UnsafeRule>,
+    /// The harms of the change that no model shows.
+    pub(super) recorded: Vec<RecordedHarm>,
+    pub(super) unseen: Vec<UnseenFix>,
     /// What clients see differently. It never fails the hunt.
     pub(super) differences: Vec<equal_events::FoundDifference>,
     /// Set for the review of a patch.
@@ -171,9 +173,10 @@ pub fn conclusion(outcomes: &[HuntResult]) -> Conclusion {
 impl HuntResult {
     /// `spent` is the counted work of the other phases.
     pub(super) fn new(hunt: &Hunt<'_>, label: Label, own: &Findings, review: Option<Review>, spent: Duration) -> Self {
-        let Review { found, mut fixed, equal_events, ending } = review.unwrap_or_else(|| Review {
+        let Review { found, mut fixed, unseen, equal_events, ending } = review.unwrap_or_else(|| Review {
             found: own.found.clone(),
             fixed: Vec::new(),
+            unseen: Vec::new(),
             equal_events: EqualEvents::default(),
             ending: Ending::default(),
         });
@@ -193,6 +196,14 @@ impl HuntResult {
         let unshared = baseline.and_then(|baseline| Unshared::new(&design.config, &baseline.config, &events));
         if unshared.is_some() && !has_panicked {
             add_runs(entries.iter_mut().chain(&mut fixed), &mut costs);
+        }
+
+        let mut recorded: Vec<_> = hunt.cluster_losses().iter().map(RecordedHarm::on_cluster).collect();
+        for bug in baseline.map_or_default(|baseline| design.bugs_beyond(baseline)) {
+            let is_shown = entries.iter().any(|one| one.entry.is_added() && one.entry.diagnosis.kafka_bug() == Some(bug));
+            if !design.can_show(bug) && !is_shown {
+                recorded.push(RecordedHarm::in_history(bug, &hunt.policy));
+            }
         }
 
         let mut coverage = own.coverage.clone();
@@ -216,7 +227,8 @@ impl HuntResult {
             entries,
             fixed,
             costs,
-            cluster_losses: hunt.cluster_losses(),
+            recorded,
+            unseen,
             differences,
             unshared,
             configurations: hunt.designs.iter().map(|one| one.config.instance.name().to_owned()).collect(),
@@ -248,7 +260,7 @@ impl HuntResult {
     /// True if something other than an entry fails the hunt.
     pub(super) fn has_other_harm(&self) -> bool {
         self.costs.iter().any(Cost::fails)
-            || self.cluster_losses.iter().any(|loss| loss.ruling.fails)
+            || self.recorded.iter().any(|harm| harm.ruling.fails)
             || !self.label.unmet.is_empty()
     }
 

@@ -16,6 +16,7 @@ use fencepost_engine::limits::Limits;
 
 use super::blame::{FIRST_TIME, Pair};
 use super::budget::{Budget, Phase, Share, Spent};
+use super::design::SearchedDesign;
 use super::equal_events::{self, Cost, EqualEvents};
 use super::find::Findings;
 use super::found::Found;
@@ -30,9 +31,17 @@ pub(super) struct Review {
     pub(super) found: Found,
     /// The baseline's violations that the change fixes, or for which that is undecided.
     pub(super) fixed: Vec<Judged>,
+    pub(super) unseen: Vec<UnseenFix>,
     pub(super) equal_events: EqualEvents,
     /// That of the baseline's searches and of the comparison.
     pub(super) ending: Ending,
+}
+
+/// A past bug whose fix only the design has, and of which no run of the baseline was found.
+pub(super) struct UnseenFix {
+    pub(super) bug: &'static Bug,
+    /// False if the model has only its faulty step, and no harm.
+    pub(super) can_show: bool,
 }
 
 /// The inputs of the phase, and the entries that it has so far.
@@ -84,11 +93,10 @@ pub(super) fn compare<'r>(
         let compare = |share| if is_cut { EqualEvents::default() } else { equal_events::compare(&reviewer, share) };
         let mut equal_events = budget.spend(Phase::EqualEvents, compare);
         let decide = |share: Share| {
-            let (fixed, cost) = effort::measured(|| reviewer.decide_at_length(missing, share.time));
+            let (fixed, cost) = effort::measured(|| reviewer.decide(missing, &mut equal_events.costs, share.time));
             Decided { fixed, spent: first_cost + cost }
         };
         let fixed = budget.spend(Phase::Deciding, decide).fixed;
-        reviewer.name_kinds(&fixed, &mut equal_events.costs);
         (fixed, equal_events)
     };
     let phase = Watched { halt: &reviewer.halt, found: Some(&reviewer.found), status: &|| "comparing".to_owned() };
@@ -102,7 +110,15 @@ pub(super) fn compare<'r>(
         reviewer.halt.panicked("the comparison with the baseline", Some(FailedAssertion::of(&*panic)));
         Default::default()
     });
+    let mut unseen = Vec::new();
+    for bug in pair.baseline.bugs_beyond(pair.design) {
+        let has_row = fixed.iter().chain(&reviewer.entries()).any(|entry| entry.name() == bug.name);
+        if reviewer.is_whole && !has_row {
+            unseen.push(UnseenFix { bug, can_show: pair.baseline.can_show(bug) });
+        }
+    }
     Review {
+        unseen,
         found: locked(&reviewer.found).clone(),
         fixed: fixed.iter().map(|entry| other.found.judged(entry, &hunt.policy)).collect(),
         equal_events,
@@ -115,21 +131,26 @@ impl Reviewer<'_> {
         locked(&self.found).shown().cloned().collect()
     }
 
-    /// Compares one violation with the other side. `known` has the entries of the design.
-    fn judge(&self, origin: Origin, entry: &Entry, known: &[Entry]) -> Judgement {
+    /// Runs experiments on both designs. `known` has the entries of the user's.
+    fn experiment<T>(&self, known: &[Entry], run: impl FnOnce(&Comparison<'_, SearchedDesign<'_>>) -> T) -> T {
         let design = self.pair.design.searched(known);
         let baseline = self.pair.baseline.searched(self.of_baseline);
         // A violation that was found before a time limit is still compared.
         let limits = Limits { deadline: None, ..self.hunt.options.limits.clone() };
-        let comparison = Comparison { design: &design, baseline: &baseline, limits: &limits };
+        run(&Comparison { design: &design, baseline: &baseline, limits: &limits })
+    }
+
+    fn judge(&self, origin: Origin, entry: &Entry, known: &[Entry]) -> Judgement {
         let (cause, case) = (entry.cause(), &entry.case);
-        let plain = comparison.judge(origin, cause, case);
-        // A bug that the baseline has too may well show only once another is repaired, but the change is not to blame.
-        let may_differ = matches!(origin, Origin::Baseline) || has_fix_of(&baseline, cause, case);
-        if may_differ && entry.diagnosis.known().is_some() {
-            return Judgement { alone: comparison.judge_alone(origin, cause, case, &plain), plain };
-        }
-        Judgement { plain, alone: None }
+        self.experiment(known, |comparison| {
+            let plain = comparison.judge(origin, cause, case);
+            // If the baseline lacks the bug's fix too, the change is not to blame for what a repaired design would do.
+            let may_differ = matches!(origin, Origin::Baseline) || has_fix_of(comparison.baseline, cause, case);
+            if may_differ && entry.diagnosis.known().is_some() {
+                return Judgement { alone: comparison.judge_alone(origin, cause, case, &plain), plain };
+            }
+            Judgement { plain, alone: None }
+        })
     }
 
     fn blame(&self, entry: &mut Entry, known: &[Entry], time: Duration) {
@@ -165,21 +186,42 @@ impl Reviewer<'_> {
         for entry in &mut missing {
             self.credit(entry, &known, FIRST_TIME);
         }
-        if self.is_whole && self.hunt.options.replays_stored {
-            let lacks_row = |bug: &Bug| !missing.iter().any(|one| one.name() == bug.name && is_fixed(one));
-            for mut entry in self.pair.bugs_with_new_fix(&lacks_row) {
-                self.credit(&mut entry, &known, FIRST_TIME);
-                if entry.effect() != Some(Effect::Unchanged) {
-                    missing.retain(|other| other.name() != entry.name());
-                    missing.push(entry);
-                }
-            }
-        }
         missing.retain(|entry| entry.effect() != Some(Effect::Unchanged));
         missing
     }
 
-    /// Repeats the experiments that were too large within `time`, and returns what is left of `missing`.
+    /// Runs the long experiments within `time`, and returns what is left of `missing`.
+    fn decide(&self, mut missing: Vec<Entry>, costs: &mut [Cost], time: Duration) -> Vec<Entry> {
+        let ((), crediting) = effort::measured(|| self.credit_past_bugs(&mut missing, time / 4));
+        let time = time.saturating_sub(crediting);
+        let (missing, deciding) = effort::measured(|| self.decide_at_length(missing, time));
+        self.name_kinds(&missing, costs, time.saturating_sub(deciding) / 4);
+        missing
+    }
+
+    /// Judges each past bug whose fix only the design has on a run of its own, unless it is already known to be fixed.
+    fn credit_past_bugs(&self, missing: &mut Vec<Entry>, time: Duration) {
+        if !self.is_whole || !self.hunt.options.replays_stored {
+            return;
+        }
+        let known = self.entries();
+        let mut bugs = self.pair.baseline.bugs_beyond(self.pair.design);
+        bugs.retain(|bug| !missing.iter().any(|entry| entry.name() == bug.name && is_fixed(entry)));
+        let share = share_of(time, bugs.len());
+        for bug in bugs {
+            let Some((mut entry, fixes)) = effort::within(share, || self.pair.run_of(bug)) else { continue };
+            let judge = |comparison: &Comparison<'_, _>| {
+                comparison.judge_with(&fixes, Origin::Baseline, entry.cause(), &entry.case)
+            };
+            entry.set_comparison(effort::within(FIRST_TIME, || self.experiment(&known, judge)));
+            if entry.effect() != Some(Effect::Unchanged) {
+                missing.retain(|other| other.name() != bug.name);
+                missing.push(entry);
+            }
+        }
+    }
+
+    /// Repeats the experiments that were too large.
     fn decide_at_length(&self, mut missing: Vec<Entry>, time: Duration) -> Vec<Entry> {
         let known = self.entries();
         // The fixes leave half of the time to a harm that may be added.
@@ -224,11 +266,13 @@ impl Reviewer<'_> {
         entry.clone()
     }
 
-    fn name_kinds(&self, fixed: &[Entry], costs: &mut [Cost]) {
+    /// The searches for the known bugs in the baseline share `time`.
+    fn name_kinds(&self, fixed: &[Entry], costs: &mut [Cost], time: Duration) {
         let kinds = Kinds::new(self.pair.baseline, self.of_baseline, fixed);
         let mut entries = self.entries();
+        let share = share_of(time, entries.iter().filter(|entry| entry.is_added()).count());
         for entry in entries.iter_mut().filter(|entry| entry.is_added()) {
-            entry.kind = Some(kinds.of_violation(entry));
+            entry.kind = Some(effort::within(share, || kinds.of_violation(entry)));
         }
         for cost in costs {
             cost.known = self.known_cause_of(cost, &entries);
@@ -243,6 +287,11 @@ struct Judgement {
     plain: Compared,
     /// Set if they differ in the bug only once other bugs are repaired.
     alone: Option<Compared>,
+}
+
+/// One of `parts` equal shares. Each experiment gets at least as much as the first ones.
+fn share_of(time: Duration, parts: usize) -> Duration {
+    (time / u32::try_from(parts.max(1)).expect("a hunt has few entries")).max(FIRST_TIME)
 }
 
 fn is_fixed(entry: &Entry) -> bool {

@@ -1,12 +1,14 @@
 //! The rows of a review. A row is one bug, so the harms that have one cause are counted once.
 
+use fencepost_bugs::Bug;
 use indexmap::IndexMap;
 
 use super::equal_events::Cost;
 use super::kind::{HarmKind, is_outage};
+use super::recorded::RecordedHarm;
 use super::{HuntResult, Judged};
+use crate::cause::Cause;
 use crate::compare::{Compared, Effect};
-use crate::question::UnsafeRule;
 
 /// What the change does to a bug, in the order of the report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,7 +68,9 @@ impl Verdict {
 pub(super) enum Harm<'a> {
     Violation(&'a Judged),
     Cost(&'a Cost),
-    OnCluster(&'a UnsafeRule),
+    Recorded(&'a RecordedHarm),
+    /// A past bug of the baseline, without a run.
+    Unseen(&'static Bug),
 }
 
 pub struct Row<'a> {
@@ -115,14 +119,14 @@ pub fn rows(outcome: &HuntResult) -> Vec<Row<'_>> {
         own.add_violation(judged, Verdict::of_design(judged), judged.ruling.fails);
     }
     for cost in &outcome.costs {
-        let label = cost.known.as_ref().map(crate::cause::Cause::label);
+        let label = cost.known.as_ref().map(Cause::label);
         let is_outage = label.is_none().then_some(cost.outage.is_some());
         let bug = label.unwrap_or_else(|| cost.cause.clone());
         own.add(Key { bug, is_outage, is_added: true, fails: cost.fails() }, Verdict::Added(cost.kind), Harm::Cost(cost));
     }
-    for loss in &outcome.cluster_losses {
-        let key = Key { bug: loss.pair.cause.clone(), is_outage: Some(false), is_added: true, fails: loss.ruling.fails };
-        own.add(key, Verdict::Added(HarmKind::Introduced), Harm::OnCluster(loss));
+    for harm in &outcome.recorded {
+        let key = Key { bug: harm.pair.cause.clone(), is_outage: Some(false), is_added: true, fails: harm.ruling.fails };
+        own.add(key, Verdict::Added(HarmKind::Introduced), Harm::Recorded(harm));
     }
     // A bug with several causes is fixed only if all of them are, so the least certain one comes first.
     let mut missing: Vec<_> = outcome.fixed.iter().collect();
@@ -130,6 +134,11 @@ pub fn rows(outcome: &HuntResult) -> Vec<Row<'_>> {
     let mut of_baseline = Rows::default();
     for judged in missing {
         of_baseline.add_violation(judged, Verdict::of_baseline(judged), false);
+    }
+    for unseen in &outcome.unseen {
+        let key = Key { bug: unseen.bug.name.to_owned(), is_outage: None, is_added: false, fails: false };
+        let verdict = if unseen.can_show { Verdict::MaybeFixed } else { Verdict::Fixed };
+        of_baseline.add(key, verdict, Harm::Unseen(unseen.bug));
     }
     let mut all: Vec<_> = own.0.into_values().chain(of_baseline.0.into_values()).collect();
     all.sort_by_key(|row| (!row.fails, row.verdict));

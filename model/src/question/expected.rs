@@ -7,12 +7,14 @@ use fencepost_engine::comparison::Harm;
 use fencepost_fixtures::service::Service;
 
 /// The names of the harms that no property describes.
-pub(crate) const COST_NAMES: [&str; 5] =
-    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment"];
+pub(crate) const COST_NAMES: [&str; 6] =
+    ["record-lost", "no-leader", "no-writes", "no-deletion-response", "no-reassignment", OLD_BUG];
+/// The design has a bug of Kafka's history whose harm its model does not show.
+pub(crate) const OLD_BUG: &str = "old-bug";
 
 /// The name with which a file accepts a harm.
 pub(crate) fn harm_name(harm: Harm) -> &'static str {
-    let [loss, leader, writes, deletion, reassignment] = COST_NAMES;
+    let [loss, leader, writes, deletion, reassignment, _] = COST_NAMES;
     match harm {
         Harm::Loses => loss,
         Harm::Lacks(Service::Leader) => leader,

@@ -70,7 +70,7 @@ pub(crate) fn outlook(instance: &dyn ModelInstance, path: &Indices) -> String {
     if sentences.is_empty() {
         return String::new();
     }
-    paragraph(&format!("The routine steps do not end this harm. {}", sentences.join(" ")))
+    paragraph(&format!("But a harm remains after the routine steps. {}", sentences.join(" ")))
 }
 
 /// How the path can continue.

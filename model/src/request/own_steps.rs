@@ -43,8 +43,8 @@ impl OwnSteps {
         let Some(code) = self.run.take() else { return Ok(()) };
         let wrong_name = |error| CliError::Invalid(format!("--run needs the design that the hunt has printed: {error}"));
         let base = registry.least_bounds(name).map_err(wrong_name)?;
-        let general = registry.compared(&Question { base: base.clone(), ..Question::default() })?;
-        let run = CodedRun::read(&code, &general).ok_or_else(|| {
+        registry.resolve(&base)?;
+        let run = CodedRun::read(&code, &base, registry).ok_or_else(|| {
             CliError::Invalid(format!(
                 "--run {code} is no run of {name}. It is incomplete, or comes from another model or version; repeat the hunt"
             ))

@@ -5,7 +5,8 @@
 
 use fencepost_engine::keys::About;
 use fencepost_engine::path::Indices;
-use fencepost_registry::config::ComparedConfig;
+use fencepost_registry::Registry;
+use fencepost_registry::config::{ComparedConfig, Question};
 
 const DIGITS: &str = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 /// Stands for the property of a run that violates none.
@@ -22,9 +23,10 @@ pub struct CodedRun {
 }
 
 impl CodedRun {
-    /// `general` is the design in its general bounds. Returns `None` if no code stands for exactly this run.
+    /// `base` names the design in its general bounds. Returns `None` if no code stands for exactly this run.
     #[must_use]
-    pub fn code(&self, general: &ComparedConfig) -> Option<String> {
+    pub fn code(&self, base: &str, registry: &Registry) -> Option<String> {
+        let general = within(base, &[], registry)?;
         let mut code = String::new();
         for (name, value) in &self.bounds {
             let index = general.bounds.iter().position(|key| key.name == *name)?;
@@ -33,19 +35,20 @@ impl CodedRun {
             code.push(':');
         }
         code.push(match &self.property {
-            Some(name) => digit(general.instance.find_property(name).ok()?)?,
+            Some(name) => digit(within(base, &self.bounds, registry)?.instance.find_property(name).ok()?)?,
             None => NO_PROPERTY,
         });
         for action in self.path.0.iter().skip(1) {
             code.push(digit(*action)?);
         }
         code += &self.checksum();
-        (Self::read(&code, general).as_ref() == Some(self)).then_some(code)
+        (Self::read(&code, base, registry).as_ref() == Some(self)).then_some(code)
     }
 
     /// Returns `None` if the code is damaged, or comes from a model with other keys or properties.
     #[must_use]
-    pub fn read(code: &str, general: &ComparedConfig) -> Option<Self> {
+    pub fn read(code: &str, base: &str, registry: &Registry) -> Option<Self> {
+        let general = within(base, &[], registry)?;
         let (code, checksum) = code.split_at_checked(code.len().checked_sub(CHECKSUM_DIGITS)?)?;
         let mut parts = code.split(':');
         let mut last = parts.next_back()?.chars();
@@ -55,7 +58,8 @@ impl CodedRun {
             let key = general.bounds.get(DIGITS.find(letters.next()?)?)?;
             bounds.push((key.name.clone(), lengthened(letters.as_str(), key)));
         }
-        let instance = &general.instance;
+        // A bound can add a property.
+        let instance = within(base, &bounds, registry)?.instance;
         let property = match last.next()? {
             NO_PROPERTY => None,
             letter => Some(instance.property_name(instance.properties().get(DIGITS.find(letter)?)?.id).to_owned()),
@@ -74,6 +78,10 @@ impl CodedRun {
         let sum = text.bytes().fold(0, |sum, byte| (sum * 256 + usize::from(byte)) % PRIME);
         [sum / DIGITS.len(), sum % DIGITS.len()].into_iter().filter_map(digit).collect()
     }
+}
+
+fn within(base: &str, bounds: &[(String, String)], registry: &Registry) -> Option<ComparedConfig> {
+    registry.compared(&Question { base: base.to_owned(), bounds: bounds.to_vec(), ..Question::default() }).ok()
 }
 
 fn digit(index: usize) -> Option<char> {
