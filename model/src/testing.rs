@@ -112,16 +112,16 @@ pub mod hunt {
     pub use crate::hunt::found::Entry;
     pub use crate::hunt::json::HuntVerdict;
     pub use crate::hunt::kind::HarmKind;
-    pub use crate::hunt::rows::{Row, Verdict, rows};
-    pub use crate::route::run_code::CodedRun;
     pub use crate::hunt::ladder::{Ladder, Rung};
     pub use crate::hunt::plan::{Change, Permit, Plan};
     pub use crate::hunt::result::{HuntResult, Judged, Label, conclusion};
+    pub use crate::hunt::rows::{Row, Verdict, rows};
     pub use crate::hunt::stored::{Stored, idle};
     pub use crate::hunt::{Hunt, Options};
     pub use crate::question::Request;
     pub use crate::question::policy::{FailOn, Policy, Ruling, Standing};
     pub use crate::request::hunts::request_of;
+    pub use crate::route::run_code::CodedRun;
 
     pub mod equal_events {
         pub use crate::hunt::equal_events::ladder::{Ladder, MOST_STATES, Point};

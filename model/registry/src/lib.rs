@@ -24,8 +24,8 @@ use std::sync::Arc;
 
 use self::instance::Typed;
 pub use self::instance::{
-    Claims, ComparedInstance, Describe, Ending, Outage, Found, Lean, ModelInstance, Paths, Property, Query, Sampling, Search, Stories,
-    Until,
+    Claims, ComparedInstance, Describe, Ending, Found, Lean, ModelInstance, Outage, Paths, Property, Query, Sampling,
+    Search, Stories, Until,
 };
 pub use self::names::{UnknownName, matches};
 use self::registration::Registration;

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use fencepost_bugs::Bug;
 use fencepost_engine::comparison;
+use fencepost_registry::PropertyKind;
 use indexmap::IndexSet;
 
 use super::details::{harm_in_values, with_noun};
@@ -145,7 +146,7 @@ fn sentence_of(judged: &Judged) -> String {
 fn of_violation(judged: &Judged, verdict: Verdict) -> Line {
     let entry = &judged.entry;
     let (case, property) = (&entry.case, entry.case.property_name());
-    let is_promise = |name: &&str| !name.is_empty(); // KIND
+    let is_promise = |name: &&str| case.config.instance.property_kind(name) == PropertyKind::Promise;
     let name = bug_name(judged).unwrap_or_else(|| property.to_owned());
     let named = if name.starts_with(property) { "this" } else { "the" };
     let own = if name.starts_with(property) { String::new() } else { format!(" {property}") };
@@ -171,7 +172,9 @@ fn of_baseline(judged: &Judged, verdict: Verdict) -> Line {
     let entry = &judged.entry;
     let property = entry.case.property_name();
     let result = match entry.compared.as_ref().map(|compared| &compared.presence) {
-        _ if verdict == Verdict::Partly => format!("its steps no longer violate {property}, but its faulty step remains"),
+        _ if verdict == Verdict::Partly => {
+            format!("its steps no longer violate {property}, but its faulty step remains")
+        }
         Some(Presence::Undecided(doubt)) => format!("it may be fixed, but {doubt}"),
         _ => sentence_of(judged),
     };

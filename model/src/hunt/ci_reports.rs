@@ -6,7 +6,9 @@ use std::time::Duration;
 use fencepost_fixtures::program::escape_markdown;
 use fencepost_run::junit::{self, Status, Suite};
 
-use super::details::{UNMET, cost_details, cost_title, details, recorded_details, recorded_title, title, unmet_details};
+use super::details::{
+    UNMET, cost_details, cost_title, details, recorded_details, recorded_title, title, unmet_details,
+};
 use super::patch::Unshared;
 use super::report::{coverage, entries_in_full, heading, headline, text, totals, unjudged};
 use super::{HuntResult, brief, conclusion, differences};
@@ -31,7 +33,9 @@ fn suite(outcome: &HuntResult) -> Suite {
     }
     for harm in &outcome.recorded {
         let status = if harm.ruling.fails { Status::Failed } else { Status::Skipped };
-        cases.push(junit::Case::new(harm.pair.to_string(), status).because(recorded_title(harm), recorded_details(harm)));
+        cases.push(
+            junit::Case::new(harm.pair.to_string(), status).because(recorded_title(harm), recorded_details(harm)),
+        );
     }
     if !outcome.label.unmet.is_empty() {
         cases.push(junit::Case::new("expect", Status::Failed).because(UNMET.to_owned(), unmet_details(outcome)));

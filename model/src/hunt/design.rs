@@ -150,7 +150,12 @@ impl<'a> PinnedDesign<'a> {
     }
 
     /// A command for one line of a screen that shows a path of this design. `None` if only the full name selects `config`.
-    pub(super) fn short_command(&self, config: &ComparedConfig, property: Option<&str>, path: &Indices) -> Option<String> {
+    pub(super) fn short_command(
+        &self,
+        config: &ComparedConfig,
+        property: Option<&str>,
+        path: &Indices,
+    ) -> Option<String> {
         let full = config.question();
         let spellings = [&self.given.rules, &self.question.rules];
         let rules = spellings.into_iter().min_by_key(|rules| rules.len())?.clone();

@@ -267,4 +267,3 @@ pub fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String
     let what = if repeated_steps.is_empty() { "no step is left." } else { "only these steps repeat:" };
     format!("  In the end, {what}\n{}  The last state:\n{}", indented(&repeated_steps.join("\n")), indented(last_state))
 }
-

@@ -6,16 +6,16 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 
+use super::brief::table;
 use super::coverage::Coverage;
+use super::details::{
+    command, comparison, cost_command, cost_description, cost_title, description, raised_budgets, recorded_description,
+    recorded_title, stall, title,
+};
 use super::equal_events::Cost;
 use super::equal_events::FoundDifference;
-use super::patch::{Runs, Unshared};
-use super::brief::table;
-use super::details::{
-    command, comparison, cost_command, cost_description, cost_title, description, recorded_description, recorded_title,
-    raised_budgets, stall, title,
-};
 use super::kind::HarmKind;
+use super::patch::{Runs, Unshared};
 use super::recorded::RecordedHarm;
 use super::report::{headline, totals};
 use super::{HuntResult, Judged, differences};

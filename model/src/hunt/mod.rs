@@ -46,10 +46,10 @@
 //! | `json` | the result as JSON |
 
 mod blame;
-pub(crate) mod ci_reports;
 pub(crate) mod boundaries;
 mod brief;
 mod budget;
+pub(crate) mod ci_reports;
 mod coverage;
 mod covered;
 pub(crate) mod design;

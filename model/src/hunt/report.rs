@@ -3,7 +3,8 @@
 use std::fmt::Write;
 
 use super::details::{
-    UNMET, command, cost_details, cost_title, details, recorded_details, recorded_title, title, unmet_details, with_noun,
+    UNMET, command, cost_details, cost_title, details, recorded_details, recorded_title, title, unmet_details,
+    with_noun,
 };
 use super::kind::HarmKind;
 use super::patch::Unshared;
@@ -204,9 +205,7 @@ pub(super) fn totals(outcome: &HuntResult) -> String {
             format!(". {what}. Raise {limit}.")
         }
         _ if outcome.has_other_harm() || failing().any(|one| one.entry.is_added()) => String::new(),
-        _ if failing().next().is_none() && added(outcome) > 0 => {
-            ". The file accepts what is added.".to_owned()
-        }
+        _ if failing().next().is_none() && added(outcome) > 0 => ". The file accepts what is added.".to_owned(),
         _ if failing().next().is_none() => String::new(),
         _ if !failing().any(Judged::is_new) => ". To accept known causes, add --fail-on new.".to_owned(),
         _ if outcome.is_changed => ". A violation has no known cause.".to_owned(),

@@ -200,7 +200,8 @@ impl HuntResult {
 
         let mut recorded: Vec<_> = hunt.cluster_losses().iter().map(RecordedHarm::on_cluster).collect();
         for bug in baseline.map_or_default(|baseline| design.bugs_beyond(baseline)) {
-            let is_shown = entries.iter().any(|one| one.entry.is_added() && one.entry.diagnosis.kafka_bug() == Some(bug));
+            let is_shown =
+                entries.iter().any(|one| one.entry.is_added() && one.entry.diagnosis.kafka_bug() == Some(bug));
             if !design.can_show(bug) && !is_shown {
                 recorded.push(RecordedHarm::in_history(bug, &hunt.policy));
             }

@@ -210,7 +210,7 @@ impl Reviewer<'_> {
         let share = share_of(time, bugs.len());
         for bug in bugs {
             let Some((mut entry, fixes)) = effort::within(share, || self.pair.run_of(bug)) else { continue };
-            let judge = |comparison: &Comparison<'_, _>| {
+            let judge = |comparison: &Comparison<'_, SearchedDesign<'_>>| {
                 comparison.judge_with(&fixes, Origin::Baseline, entry.cause(), &entry.case)
             };
             entry.set_comparison(effort::within(FIRST_TIME, || self.experiment(&known, judge)));

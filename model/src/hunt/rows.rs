@@ -122,10 +122,15 @@ pub fn rows(outcome: &HuntResult) -> Vec<Row<'_>> {
         let label = cost.known.as_ref().map(Cause::label);
         let is_outage = label.is_none().then_some(cost.outage.is_some());
         let bug = label.unwrap_or_else(|| cost.cause.clone());
-        own.add(Key { bug, is_outage, is_added: true, fails: cost.fails() }, Verdict::Added(cost.kind), Harm::Cost(cost));
+        own.add(
+            Key { bug, is_outage, is_added: true, fails: cost.fails() },
+            Verdict::Added(cost.kind),
+            Harm::Cost(cost),
+        );
     }
     for harm in &outcome.recorded {
-        let key = Key { bug: harm.pair.cause.clone(), is_outage: Some(false), is_added: true, fails: harm.ruling.fails };
+        let key =
+            Key { bug: harm.pair.cause.clone(), is_outage: Some(false), is_added: true, fails: harm.ruling.fails };
         own.add(key, Verdict::Added(HarmKind::Introduced), Harm::Recorded(harm));
     }
     // A bug with several causes is fixed only if all of them are, so the least certain one comes first.

@@ -22,7 +22,7 @@ use std::path::PathBuf;
 use fencepost_registry::Registry;
 use fencepost_registry::config::{Question, ResolvedConfig};
 
-pub(crate) use self::expected::{Accepted, COST_NAMES, OLD_BUG, Expected, ExpectedVerdict, harm_name};
+pub(crate) use self::expected::{Accepted, COST_NAMES, Expected, ExpectedVerdict, OLD_BUG, harm_name};
 pub(crate) use self::policy::{FailOn, Harm, Policy, Ruling, Standing, Violation, is_among};
 pub(crate) use self::unsafe_rules::UnsafeRule;
 pub(crate) use self::words::{change_in_words, name_of_change};

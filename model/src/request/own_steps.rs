@@ -41,7 +41,8 @@ impl OwnSteps {
         registry: &Registry,
     ) -> Result<(), CliError> {
         let Some(code) = self.run.take() else { return Ok(()) };
-        let wrong_name = |error| CliError::Invalid(format!("--run needs the design that the hunt has printed: {error}"));
+        let wrong_name =
+            |error| CliError::Invalid(format!("--run needs the design that the hunt has printed: {error}"));
         let base = registry.least_bounds(name).map_err(wrong_name)?;
         registry.resolve(&base)?;
         let run = CodedRun::read(&code, &base, registry).ok_or_else(|| {

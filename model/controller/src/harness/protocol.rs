@@ -23,6 +23,7 @@ use fencepost_engine::reads::{Forgetting, Hints, Reads, Scope};
 use fencepost_engine::scene::{Harm, Scene};
 use fencepost_engine::shortcuts::Shortcuts;
 use fencepost_engine::world::{Action, ActionOf, Envelope, World, WorldState, insert};
+use fencepost_terms::service::Service;
 
 impl Protocol for Controller {
     type Msg = Update;
@@ -156,6 +157,10 @@ impl Compared<Self> for Controller {
 
     fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
         cluster(&world.protocol, state).outcome()
+    }
+
+    fn obstacle(&self, world: &World<Self>, state: &WorldState<Self>, service: Service) -> Option<String> {
+        cluster(&world.protocol, state).obstacle(service)
     }
 
     /// A broker retries its own requests, so only the errors of events count.

@@ -137,6 +137,16 @@ impl Compared<Self> for Gaps {
         Impact::by_offsets(history.end(), lost.into_iter().flatten())
             .with(Service::Writes, log.high_watermark == log.end)
     }
+
+    fn obstacle(&self, _: &World<Self>, state: &WorldState<Self>, service: Service) -> Option<String> {
+        let end = state.actors.leader_log().end;
+        let behind = state.actors.numbered().filter(|(_, one)| one.in_isr && one.log.end != end);
+        let names: Vec<_> = behind.map(|(id, _)| display::broker(id)).collect();
+        let awaited = if names.is_empty() { "its followers".to_owned() } else { names.join(" and ") };
+        let sentence =
+            format!("A write with acks=all gets no response, because the leader keeps waiting for {awaited}.");
+        (service == Service::Writes).then_some(sentence)
+    }
 }
 
 impl Shortcuts<Self> for Gaps {

@@ -108,7 +108,7 @@ impl<P: Catalogue> Views for Typed<P> {
         let mut outages = Vec::new();
         for service in [Service::Leader, Service::Writes, Service::Deletion, Service::Reassignment] {
             if impact.services >> service as u8 & 1 == 0 {
-                outages.extend(Some(String::new()).map(|obstacle| Outage { service, obstacle })); // OBSTACLE
+                outages.extend(model.obstacle(&world, last, service).map(|obstacle| Outage { service, obstacle }));
             }
         }
         Ending { has_lost_record: impact.lost != 0, outages }

@@ -16,6 +16,7 @@ mod outputs;
 mod protocol;
 pub(crate) mod speed;
 pub(crate) mod verbs;
+mod writes;
 
 use fencepost_engine::compiled::Compiled;
 use fencepost_engine::state_space::StateSpace;

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use super::{display, verbs};
+use super::{display, verbs, writes};
 use crate::actors::{Actor, ActorState, Actors, Part};
 use crate::broker::Broker;
-use crate::controller::Controller;
+use crate::controller::{Controller, NOBODY};
 use crate::labels::NAMES;
 use crate::message::{Msg, Timer};
 use crate::{Replication, next, properties};
@@ -168,12 +168,17 @@ impl Compared<Self> for Replication {
     }
 
     fn outcome(&self, world: &World<Self>, state: &WorldState<Self>) -> Impact {
-        let (brokers, now) = (state.actors.brokers(), &state.actors.controller.now);
-        let leader = brokers.get(usize::from(now.leader));
-        let has_committed_all = |one: &Broker| one.leads() && one.leader_epoch == now.epoch && one.high == one.log.end;
         super::outputs::records(state, violates(world, state, "P1d"))
-            .with(Service::Leader, leader.is_some())
-            .with(Service::Writes, leader.is_some_and(has_committed_all))
+            .with(Service::Leader, state.actors.controller.now.leader != NOBODY)
+            .with(Service::Writes, writes::succeeds(world, state))
+    }
+
+    fn obstacle(&self, world: &World<Self>, state: &WorldState<Self>, service: Service) -> Option<String> {
+        match service {
+            Service::Leader => Some(writes::without_leader(state)),
+            Service::Writes => writes::obstacle(world, state),
+            Service::Deletion | Service::Reassignment => None,
+        }
     }
 
     fn output(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Option<Output> {

@@ -198,7 +198,9 @@ impl<'a> Compared<'a> {
             1 => " One other bug remains.".to_owned(),
             number => format!(" {number} other bugs remain."),
         };
-        text.extend(self.totals_between(Column::With, Column::Change).map(|totals| format!(" With the change: {totals}.")));
+        text.extend(
+            self.totals_between(Column::With, Column::Change).map(|totals| format!(" With the change: {totals}.")),
+        );
         text
     }
 

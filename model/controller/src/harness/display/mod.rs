@@ -35,7 +35,7 @@ fn names(brokers: impl Iterator<Item = u8>) -> String {
     brokers.map(name).collect::<Vec<_>>().join(",")
 }
 
-fn set(brokers: Set) -> String {
+pub(super) fn set(brokers: Set) -> String {
     format!("{{{}}}", names(brokers.iter()))
 }
 

@@ -32,7 +32,7 @@ pub fn actor(protocol: &Replication, id: u8) -> String {
     }
 }
 
-pub(super) fn set(brokers: u8) -> String {
+pub(in crate::harness) fn set(brokers: u8) -> String {
     let names: Vec<String> = members(brokers).map(broker).collect();
     format!("{{{}}}", names.join(" "))
 }
