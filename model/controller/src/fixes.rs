@@ -62,17 +62,17 @@ pub(super) fn election_completes_reassignment(change: &mut Change<'_>, labels: &
 /// A partition that lost its leader with the feature off has stored none, but the last member of its ISR is that leader.
 pub(super) fn last_member_is_remembered(change: &mut Change<'_>) {
     let (old, new) = (change.old, &mut change.new);
-    if !change.setting.rules.last_member_is_remembered || old.leader.is_some() {
+    if !change.setting.rules.last_member_is_remembered || old.leader.is_some() || new.leader.is_some() {
         return;
     }
     // Kafka would store -1 here.
-    if new.leader.is_none() {
-        new.last_leader = old.last_leader;
+    new.last_leader = old.last_leader;
+    // A leader that is still stored from an earlier outage stays, although another broker may have led since.
+    if old.last_leader != LastLeader::Unset {
+        return;
     }
-    if new.isr.is_empty()
-        && let Some(last) = old.isr.iter().next()
-    {
-        new.last_leader = LastLeader::Broker(last);
+    if new.isr.is_empty() && old.isr.len() == 1 {
+        new.last_leader = LastLeader::Broker(old.isr.iter().next().expect("the ISR has one member"));
     }
 }
 

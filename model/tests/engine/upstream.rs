@@ -94,6 +94,18 @@ fn distrusting_a_broker_without_its_other_disk_loses_a_record() {
 }
 
 #[test]
+fn the_last_member_of_the_isr_does_not_replace_a_leader_that_is_stored_from_an_earlier_outage() {
+    // A fails with ELR on, and B leads and fails with ELR off. B returns without its log after ELR is switched on.
+    let bounds = "controller/4.4.0/general:brokers=2:replicas=2:down=B:crashes=2:lossy=true:switches=2";
+    let path = "0/2/0/0/2/0/2/0/0/2/0/0/0/2/0/1/0/0";
+    let (code, trace) =
+        Folder::new().run(&format!("show {bounds} --rule KAFKA-21982=applied --path {path} --format yaml"));
+    assert_eq!(code, 0, "{trace}");
+    let (_, last_state) = trace.rsplit_once("partition: {").expect("the trace has a partition");
+    assert!(last_state.starts_with("leader: null") && last_state.contains("last_known_leader: A"), "{last_state}");
+}
+
+#[test]
 fn a_static_member_fails_if_its_failed_join_survives_a_fail_over() {
     let bounds = "general:statics=a,b:outside=1:fail_overs=1";
     assert!(!keeps("fenced-client-rejoins", &format!("fencing/4.4.0/{bounds}"), "--set surviving_writes=true"));

@@ -214,12 +214,15 @@ impl Controller {
     fn next_last_known(&self, leader: Option<Option<BrokerId>>, isr: &[BrokerId]) -> LastKnown {
         let before = &self.state;
         let remembers = self.setup.rules.controller.last_member_is_remembered && before.leader.is_none();
-        match (leader, before.isr.first()) {
-            (_, Some(member)) if remembers && isr.is_empty() => Some(Some(*member)),
-            (Some(Some(_)), _) => None,
-            (Some(None), _) if remembers => self.last_known(),
-            (Some(None), _) => self.last_known().or(Some(before.leader)),
-            (None, _) => self.last_known(),
+        match leader {
+            Some(Some(_)) => None,
+            // KAFKA-21982: without ELR, the last leader has stayed in the ISR, from which it now disappears.
+            _ if remembers => match (before.isr.as_slice(), isr) {
+                ([only], []) => self.last_known().or(Some(Some(*only))),
+                _ => self.last_known(),
+            },
+            Some(None) => self.last_known().or(Some(before.leader)),
+            None => self.last_known(),
         }
     }
 
