@@ -16,7 +16,7 @@ use super::names::{LeaderEpoch, Offset};
 use super::observe::{FutureState, log_records};
 use super::out_of_range::{AfterLatest, after_earliest, after_latest};
 use super::process::Process;
-use super::rules::{FutureReplica, Truncation};
+use super::rules::{FutureReplica, SwappedEpochs, Truncation};
 use super::truncation::{OwnLog, truncation_target};
 use crate::storage::fs::{self, SharedFs};
 use crate::storage::log::Log;
@@ -246,12 +246,17 @@ impl Process {
         log.flush(log.end_offset())?;
         // Copying batches does not carry over an epoch that has no records yet, so Kafka loses it (KAFKA-15608).
         // Mutant: `SwapLosesEmptyEpoch` does so in every variant.
-        let empty = self.log.epochs().entries().last().filter(|last| last.start_offset == log.end_offset()).copied();
-        if self.setup.rules.keeps_empty_epoch
-            && !self.has_mutant(Mutant::SwapLosesEmptyEpoch)
-            && let Some(empty) = empty
-        {
-            log.assign_epoch(empty.epoch)?;
+        let entries = self.log.epochs().entries();
+        let is_lost = self.has_mutant(Mutant::SwapLosesEmptyEpoch);
+        let swapped = if is_lost { SwappedEpochs::None } else { self.setup.rules.swapped_epochs };
+        match swapped {
+            SwappedEpochs::None => {}
+            SwappedEpochs::EmptyLatest => {
+                if let Some(empty) = entries.last().filter(|last| last.start_offset == log.end_offset()) {
+                    log.assign_epoch(empty.epoch)?;
+                }
+            }
+            SwappedEpochs::All => log.install_epochs(entries)?,
         }
         self.setup.set_current_directory(&*fs, self.future.current.other())?;
         self.future.current = self.future.current.other();

@@ -141,7 +141,7 @@ impl Log {
         Ok(self.fs.exists(&path)?.then(|| fs::read_all(&*self.fs, &path)).transpose()?)
     }
 
-    /// Adds downloaded epochs to the cache.
+    /// Adds the epochs of another log to the cache.
     pub(crate) fn install_epochs(&mut self, entries: &[EpochEntry]) -> Result<(), LogError> {
         let fs = self.fs.clone();
         entries.iter().try_for_each(|entry| self.epochs.assign(&*fs, entry.epoch, entry.start_offset))

@@ -13,7 +13,7 @@ use fencepost_engine::repeat::Repetition;
 use fencepost_engine::world::{Action, World};
 use fencepost_fixtures::replication::{Replication as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
-use fencepost_fixtures::variants::{FutureSwap, MovedEpoch, Variant};
+use fencepost_fixtures::variants::{FutureSwap, Variant};
 use fencepost_fixtures::{Document, KafkaError};
 use fencepost_registry::traces::Exported;
 use fencepost_replication::harness::configurations::rules;
@@ -72,10 +72,7 @@ fn rendered(world: &World<Replication>, walk: &Walk<Replication>) -> Result<Rend
     if own.iter().any(splits_copy) {
         return Err("a trace copies a batch to a future replica in one step, so these rules have no traces".to_owned());
     }
-    if own
-        .iter()
-        .any(|rules| rules.future_swap != FutureSwap::EndOffset || rules.moved_epoch == MovedEpoch::WholeHistory)
-    {
+    if own.iter().any(|rules| rules.future_swap != FutureSwap::EndOffset) {
         return Err("only the model has these rules for a move between disks, so they have no traces".to_owned());
     }
     let (mut rendering, behaviour) = begin(world)?;
