@@ -1,5 +1,4 @@
-# Publishes the whole gallery on GitHub Pages. It never runs by itself, because the gallery describes findings that must first be
-# reported in private (docs/findings/filing.md). In the repository's settings, the source of Pages must be "GitHub Actions".
+# Publishes the whole gallery on GitHub Pages. In the repository's settings, the source of Pages must be "GitHub Actions".
 name: pages
 on:
   workflow_dispatch:

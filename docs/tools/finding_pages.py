@@ -2,7 +2,7 @@
 """Check the text that the manual takes from fixtures/bugs/findings and from model/data/results/demos.json.
 
 That is the title and the first list of each finding's page or section, the table of docs/findings/README.md,
-the lists of docs/findings/filing.md, and the figures in the README. The rest is not generated.
+the list of docs/findings/filing.md, and the figures in the README. The rest is not generated.
 """
 
 import argparse
@@ -116,12 +116,17 @@ def last_read() -> str:
     return str(re.findall(r"(?m)^last_read: .*date: '([\d-]+)'", history)[0])
 
 
+def change_name(change: dict[str, Any]) -> str:
+    return str(change["tickets"][0]) if change["tickets"] else f"PR {change['pull_request']}"
+
+
 def change_line(change: dict[str, Any]) -> str:
     state = f"merged into {change['merged_into']}" if "merged_into" in change else "open"
     evidence = "Our test passes with it." if change.get("was_run") else "We have only read it."
     link = f"[pull request {change['pull_request']}](https://github.com/apache/kafka/pull/{change['pull_request']})"
     cost = f"**It adds a loss.** {change['cost']}" if "cost" in change else None
-    sentences = [f"{', '.join(change['tickets'])}; {link} is {state}.", evidence, change.get("leaves"), cost]
+    tickets = f"{', '.join(change['tickets'])}; " if change["tickets"] else ""
+    sentences = [f"{tickets}{link} is {state}.", evidence, change.get("leaves"), cost]
     return f"**Reported as:** {' '.join(filter(None, sentences))}"
 
 
@@ -224,13 +229,9 @@ def table(catalogue: Catalogue) -> str:
         harm = "loss by early expiry" if keys.get("early_expiry") else keys["harm"]
         harm += f", {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
         harm += f"; fixed in {', '.join(keys['fixed_in'])}" if "fixed_in" in keys else ""
-        harm += "".join(f"; {change['tickets'][0]}" for change in keys.get("changes", []))
+        harm += "".join(f"; {change_name(change)}" for change in keys.get("changes", []))
         rows.append(f"| {first.link(first.title)}{also} | {harm} |")
     return "\n".join([*rows, "", f"Minor, by design, or improvements: {', '.join(lesser)}.", ""])
-
-
-def private_list(catalogue: Catalogue) -> str:
-    return "".join(f"- {finding.link()}\n" for finding in catalogue.values() if finding.keys.get("private")) + "\n"
 
 
 def filing_list(catalogue: Catalogue) -> str:
@@ -239,7 +240,7 @@ def filing_list(catalogue: Catalogue) -> str:
     for findings in bugs(catalogue):
         if findings[0].keys.keys() & {"changes", "fixed_in"}:
             continue
-        links = [one.link() + (" (**private first**)" if one.keys.get("private") else "") for one in findings]
+        links = [one.link() for one in findings]
         reports.setdefault(findings[0].keys.get("filed_with", findings[0].name), []).extend(links)
     first = list(reports.values())[:FIRST_REPORTS]
     return "".join(f"{number}. {', '.join(links)}\n" for number, links in enumerate(first, 1)) + "\n"
@@ -281,9 +282,8 @@ def passages(catalogue: Catalogue) -> Iterator[tuple[Path, str, str, str]]:
     place = r"(^)\| Finding \|.*\n(?:\|.*\n)+(?:\nMinor, .*\n)?"
     yield PAGES / "README.md", "a table of findings", place, table(catalogue)
     yield PAGES / "README.md", "the date of the survey", r"(pull requests up to )[\d-]+", last_read()
-    for heading, text in (("First, in private", private_list(catalogue)), ("Then, in Jira", filing_list(catalogue))):
-        place = rf"(^## {heading}\n\n(?:.+\n)+\n)(?:(?:(?:-|\d+\.) .+\n)+\n)?"
-        yield PAGES / "filing.md", f"`## {heading}` and a paragraph", place, text
+    place = r"(^## Order\n\n(?:.+\n)+\n)(?:(?:\d+\. .+\n)+\n)?"
+    yield PAGES / "filing.md", "`## Order` and a paragraph", place, filing_list(catalogue)
     yield ROOT / "README.md", "a line that starts with `We count`", r"(^)We count .+", figures(catalogue)
     place = r"(^)Kafka's developers have also .+"
     yield ROOT / "README.md", "a line about Kafka's developers", place, upstream_figures(catalogue)

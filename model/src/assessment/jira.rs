@@ -14,9 +14,6 @@ use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
 pub(crate) fn report(finding: &'static Bug) -> String {
     let mut out = String::new();
-    if finding.private {
-        out += "PRIVATE: one client can harm other tenants. Send this to security@kafka.apache.org, and do not file it in public.\n\n";
-    }
     let (kind, priority) = match (finding.kind, finding.harm) {
         (Kind::Bug, Harm::Loss) if !finding.early_expiry => ("Bug", "Critical"),
         (Kind::Bug, Harm::Minor) => ("Bug", "Minor"),

@@ -85,7 +85,12 @@ fn a_jira_report_has_every_part_and_none_of_our_terms() {
             assert!(!text.contains(word), "the report of {name} has `{word}`");
         }
     }
-    expect(&folder, "findings deleted-topic-blocks-registration --format report", 0, &["PRIVATE"]);
+    expect(
+        &folder,
+        "findings deleted-topic-blocks-registration --format report",
+        0,
+        &[": Pull request 24211 is open."],
+    );
 }
 
 #[test]
