@@ -319,14 +319,21 @@ laws:
     needs: [tests]
     cases: 2
     budget: 40
-    share: 60
+    share: 30
     run: cargo test --release --workspace --test engine laws::reviews -- --nocapture
+  shipped-fixes:
+    guards: The review of a fix that Kafka has shipped credits it, blames it for no older bug, and fits one screen.
+    needs: [tests]
+    cases: 2
+    budget: 20
+    share: 60
+    run: cargo test --release --workspace --test engine laws::shipped_fixes -- --nocapture
   policy:
     guards: All spellings of a question agree, `check` finds no added harm where a hunt has passed, and each recorded harm fails its review.
     needs: [tests]
     cases: 4
     budget: 40
-    share: 90
+    share: 60
     # Its three tests divide the share.
     run: LAW_SECONDS=$((LAW_SECONDS / 3)) cargo test --release --workspace --test engine laws::policy -- --nocapture
 

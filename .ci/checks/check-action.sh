@@ -42,7 +42,7 @@ echo 'expect: {untested: [KIP-1251]}' >>undone.yaml
 INPUT_QUESTIONS=undone.yaml expect 0
 INPUT_QUESTIONS=undone.yaml INPUT_HUNT_EFFORT=1 expect 1
 grep -q 'lacks the fix of KIP-1251' summary.md
-grep -q 'this fixes 0 bugs and adds' summary.md
+grep -q 'fixes 0 bugs and introduces' summary.md
 grep -q 'more events' out/designs.xml
 grep -q '^::error .*file=undone.yaml::Against' log
 grep -rq owner-commit-accepted out/gallery

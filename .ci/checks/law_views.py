@@ -116,17 +116,24 @@ def paths(case: Case, folder: Path) -> Iterator[Judged]:
             yield Judged("caveats", f"{shlex.join(command)}: the last state has no caveat" if is_silent else "")
 
 
+def comparable(text: str) -> str:
+    """The terminal puts a colon between two cells, and a page has no backticks."""
+    return one_line(re.sub("[:`]", "", text))
+
+
 def reviews(case: Case, folder: Path) -> Iterator[Judged]:
     bug = case.among(bug for bug in BUGS if "rules" in bug and "shown_by" in bug)
     arguments = ["hunt", f"{bug['protocol']}/latest", f"--rule={bug['id']}=undone", "--effort=1", "--json=r.json"]
     terminal = run(folder, *arguments, f"--seed={case.tool_seed()}")
     run(folder, "gallery", "--out=pages", "r.json")
     index = (folder / "pages/index.html").read_text()
-    lines = [one_line(line) for line in terminal.splitlines() if line.strip()]
-    rows = [line for line in lines if re.match(r"(fixed|added|undecided) \S+.* (PASS|FAIL|not found)", line)]
-    text = without_markup(index.split("<main>")[1].replace("</td>", " "))
-    lacking = [line for line in [lines[0], *rows, lines[-1].split(" ", 1)[1]] if line.replace("`", "") not in text]
-    yield Judged("reviews", f"{shlex.join(arguments)}: the index lacks {lacking}" if lacking else "")
+    report = json.loads((folder / "r.json").read_text())
+    rows = [f"{word} {name} {result}" for word, name, result in report["table"][1:]]
+    lacking = []
+    for view in [terminal, without_markup(index.split("<main>")[1].replace("</td>", " "))]:
+        words = comparable(view)
+        lacking += [part for part in [report["summary"], *rows, report["totals"]] if comparable(part) not in words]
+    yield Judged("reviews", f"{shlex.join(arguments)}: the terminal or the index lacks {lacking}" if lacking else "")
     for file in sorted(set(re.findall(r'href="([^"]+\.html)"', index)))[:3]:
         page = (folder / "pages" / file).read_text()
         if command := re.search(r'<pre id="replay">\S+ (.*?)</pre>', page):

@@ -11,7 +11,7 @@ use crate::cause::{Case, Cause, Repair, repaired};
 
 impl PinnedDesign<'_> {
     /// The change that removes the bug, if this design has it.
-    fn fix_of(&self, bug: &'static Bug) -> Option<Repair> {
+    pub(super) fn fix_of(&self, bug: &'static Bug) -> Option<Repair> {
         let is_planted = bug.mutant.is_some() && self.question.parts().mutant == bug.mutant;
         if is_planted { Repair::of(bug) } else { Repair::within(bug, &self.config) }
     }

@@ -40,7 +40,7 @@ impl RecordedHarm {
             ruling: policy.judge(Harm::Cost(&pair)),
             pair,
             name: bug.name.to_owned(),
-            title: format!("the design takes the faulty step of {}", bug.label()),
+            title: format!("the design takes the faulty step of {}", bug.name),
             sentence: format!("{}.", bug.title),
             evidence: format!("{}.", bug.impact),
             command: format!("{} findings {}", program(), bug.name),

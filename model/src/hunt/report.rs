@@ -131,7 +131,7 @@ fn is_same_program(outcome: &HuntResult) -> bool {
 
 pub(super) fn headline(outcome: &HuntResult) -> String {
     let (variant, [known, unknown, permitted]) = (&outcome.variant, kinds(outcome));
-    let sentence = match (outcome.is_changed, outcome.has_found_wanted || outcome.cut.is_some()) {
+    let mut sentence = match (outcome.is_changed, outcome.has_found_wanted || outcome.cut.is_some()) {
         (false, true) if known + unknown == 0 && outcome.cut.is_some() => {
             format!("In {variant}, the hunt ended early, before it found a violation.")
         }
@@ -157,11 +157,14 @@ pub(super) fn headline(outcome: &HuntResult) -> String {
             format!("Against {variant}, {subject} fixes {fixed}{}", harm(outcome))
         }
     };
-    if permitted == 0 {
-        sentence
-    } else {
-        format!("{sentence} The settings permit {}.", with_noun(permitted, "loss(es)"))
+    if let unexplained @ 1.. = count(outcome, &[Verdict::Unexplained]) {
+        let _ =
+            write!(sentence, " Both designs have {} without a known cause.", with_noun(unexplained, "violation(s)"));
     }
+    if permitted > 0 {
+        let _ = write!(sentence, " The settings permit {}.", with_noun(permitted, "loss(es)"));
+    }
+    sentence
 }
 
 /// The counts, and why they do not explain the exit code.

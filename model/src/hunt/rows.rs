@@ -82,6 +82,14 @@ pub struct Row<'a> {
     pub(super) harms: Vec<Harm<'a>>,
 }
 
+impl Row<'_> {
+    /// True if one of its violations has the cause with this name.
+    #[must_use]
+    pub fn has_cause(&self, name: &str) -> bool {
+        self.harms.iter().any(|harm| matches!(harm, Harm::Violation(judged) if judged.entry.name() == name))
+    }
+}
+
 /// Equal for the harms of one row.
 #[derive(PartialEq, Eq, Hash)]
 struct Key {

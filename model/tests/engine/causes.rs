@@ -131,7 +131,12 @@ fn only_a_new_cause_fails_a_hunt_with_fail_on_new() {
     expect(&folder, &format!("{known} --fail-on new --json r.json --junit j --markdown m"), 0, &["Known limit"]);
     assert!(folder.report()["exit_code"] == 0 && !read(&folder, "j").contains("<failure"));
     assert!(read(&folder, "m").contains("## Hunt: no new cause found"));
-    expect(&folder, "hunt fencing/fixed+revoked-at-once --until new --fail-on new --time-limit 600", 1, &["Added: "]);
+    expect(
+        &folder,
+        "hunt fencing/fixed+revoked-at-once --until new --fail-on new --time-limit 600",
+        1,
+        &["introduced  "],
+    );
 }
 
 #[test]
@@ -255,7 +260,12 @@ fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
     let folder = Folder::new();
     expect(&folder, &format!("check {ALL_FIELDS}"), 1, &["no safe fix", "With all fields"]);
     let hunt = "hunt fencing/kafka-4.4 --rule heartbeat_fields=all --set interval=false --effort 0.2 --fail-on new";
-    expect(&folder, &format!("{hunt} --until limit-with-all-fields-in-every-heartbeat"), 1, &["Added: Known limit"]);
+    expect(
+        &folder,
+        &format!("{hunt} --until limit-with-all-fields-in-every-heartbeat"),
+        1,
+        &["Introduced: Known limit"],
+    );
 }
 
 #[test]
@@ -276,10 +286,10 @@ fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
 #[ignore = "runs in the release pass"]
 fn a_fix_adds_a_limit_that_it_reaches_sooner() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
-    let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 0.2 --fail-on new";
-    expect(&Folder::new(), hunt, 1, &["Added: Known limit: H", "sooner"]);
+    let hunt = "hunt fencing/kafka-4.4 --rule static_rejoin=accepted --effort 0.2 --fail-on new --verbose";
+    expect(&Folder::new(), hunt, 1, &["Sooner: Known limit: H"]);
     let pins = "--set sessions=0 --set members=1 --set interval=false";
-    expect(&Folder::new(), &format!("{hunt} {pins}"), 1, &["Added: Known limit: H6"]);
+    expect(&Folder::new(), &format!("{hunt} {pins}"), 1, &["Known limit: H6"]);
 }
 
 #[test]

@@ -34,10 +34,10 @@ fn only_faults(model: &str, kept: &str) -> String {
 
 #[test]
 fn a_hunt_says_what_a_rule_fixes_and_adds_in_every_report() {
-    let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0, this fixes 2 bugs and adds");
-    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {HUNT}");
+    let (folder, sentence) = (Folder::new(), "Against Kafka 4.4.0, the change fixes");
+    let hunt = format!("hunt fencing/4.4 --rule heartbeat_fields=all {HUNT} --verbose");
     let text = expect(&folder, &hunt, 1, &["PASS  Fixed: Known finding late-subscription", "The change acts at step"]);
-    assert!(text.starts_with(sentence), "{text}");
+    assert!(text.starts_with(&format!("FAIL  {sentence}")), "{text}");
     assert!(["j", "m"].iter().all(|file| read(&folder, file).contains(sentence)));
     let report = folder.report();
     let all = ["verdicts", "fixed"].into_iter().flat_map(|key| report[key].as_array().expect("a list"));
@@ -55,7 +55,7 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
     let pins = only_faults("controller", "deletions stops fences");
     let folder = Folder::new();
     let hunt = format!("hunt controller/4.4 --rule deletion_waits_for_fenced=true {pins} {HUNT}");
-    expect(&folder, &hunt, 1, &["fixes 1 bug and adds 1", "ends without a response to DeleteRecords"]);
+    expect(&folder, &hunt, 1, &["fixes 1 bug and introduces 1", "DeleteRecords gets no response, because"]);
     assert!(folder.report()["cost"]["events"].is_array() && read(&folder, "j").contains("<failure"));
 }
 
@@ -63,7 +63,7 @@ fn a_hunt_adds_a_cost_that_no_property_names() {
 fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
     let folder = Folder::new();
     let hunt = format!("hunt controller/4.4 --rule minimum_raises_epoch=true {HUNT}").replace("effort 1", "effort 0.3");
-    let text = words(&expect(&folder, &hunt, 1, &["FAIL  Added: on a cluster"]));
+    let text = words(&expect(&folder, &hunt, 1, &["introduced  record-lost: on a cluster"]));
     assert!(!text.contains("Warning"), "{text}");
     let skipped = folder.report()["coverage"]["costs_not_compared"].as_array().expect("a list").len();
     assert!(skipped > 1 && text.contains(&format!("equal events in {skipped} larger configurations")), "{text}");
@@ -75,20 +75,21 @@ fn a_hunt_names_the_bounds_that_were_too_large_to_compare_the_costs() {
 fn a_loss_with_the_name_of_a_known_bug_is_added() {
     let pins = only_faults("replication", "resends unfences");
     let folder = Folder::new();
-    let hunt = format!("hunt replication/4.4 --rule watermark_check=at-once {pins} {HUNT}");
-    let text = words(&expect(&folder, &hunt, 1, &["Added: Known finding resent-proposal"]));
+    let hunt = format!("hunt replication/4.4 --rule watermark_check=at-once {pins} {HUNT} --verbose");
+    let text = words(&expect(&folder, &hunt, 1, &["Sooner: Known finding resent-proposal"]));
     assert!(text.contains("nothing is lost after the same events") && text.contains("reaches it sooner"), "{text}");
     let report = folder.report();
     let added = report["verdicts"].as_array().expect("a list").iter().find(|one| one["change"] == "added");
     let added = added.expect("an added violation");
     assert!(added["name"] == "no-acked-record-lost" && added["reached_earlier"] == true, "{added}");
+    assert_eq!(added["kind"], "sooner");
 }
 
 /// The search of these bounds is too large, and Kafka has the same known limit in others.
 #[test]
 fn a_counterexample_that_only_the_change_has_is_decided_on_its_own_events() {
-    let hunt = format!("hunt consumer/4.4 --rule confirmation=end-offset-and-epoch {HUNT} --until new");
-    let text = words(&expect(&Folder::new(), &hunt, 1, &["Added: Known limit", "no-false-truncation"]));
+    let hunt = format!("hunt consumer/4.4 --rule confirmation=end-offset-and-epoch {HUNT} --until new --verbose");
+    let text = words(&expect(&Folder::new(), &hunt, 1, &["Sooner: Known limit", "no-false-truncation"]));
     assert!(text.contains("holds after the same events") && !text.contains("loses a record"), "{text}");
 }
 
@@ -116,8 +117,8 @@ fn a_bug_that_needs_one_more_event_is_not_fixed() {
 
 #[test]
 fn a_pure_improvement_passes_by_default_and_names_the_larger_bounds() {
-    let (folder, hunt) = (Folder::new(), "hunt gaps/4.4 --rule checkpoints_log_start=true --effort 1 --json r.json");
-    expect(&folder, hunt, 0, &["fixes 1 bug, with no added harm found", "also with ", "equal events in"]);
+    let (folder, hunt) = (Folder::new(), "hunt gaps/4.4 --rule checkpoints_log_start=true --effort 1 --json r.json -v");
+    expect(&folder, hunt, 0, &["fixes 1 bug, with no added harm found", "stays away", "equal events in"]);
     assert!(folder.report()["fixed"][0]["raised_budgets"].as_array().is_some_and(|all| !all.is_empty()));
     expect(&folder, &format!("{hunt} --fail-on any"), 1, &["To accept known causes"]);
 }
@@ -133,9 +134,9 @@ fn a_file_accepts_a_harm_only_with_its_cause() {
     let folder = Folder::new();
     let design = "configuration: controller/4.4/general\nrules: {deletion_waits_for_fenced: true}\n";
     for (accepted, code, words) in [
-        ("no-deletion-response because rule-deletion_waits_for_fenced", 0, "Accepted by the file"),
-        ("no-deletion-response because rule-elr_drains", 1, "Added: "),
-        ("no-leader because rule-deletion_waits_for_fenced", 1, "Added: "),
+        ("no-deletion-response because rule-deletion_waits_for_fenced", 0, "the file accepts it"),
+        ("no-deletion-response because rule-elr_drains", 1, "introduced  "),
+        ("no-leader because rule-deletion_waits_for_fenced", 1, "introduced  "),
         ("no-deletion-response", 2, "is not `HARM because CAUSE`"),
         ("no-reply because rule-elr_drains", 2, "The other harms are record-lost"),
     ] {
@@ -149,10 +150,11 @@ fn the_report_has_the_line_that_accepts_an_added_violation() {
     let folder = Folder::new();
     let design = "configuration: fencing/4.4/general\nrules: {commit_check: strict}\n";
     write_question(&folder, design);
-    let text = crate::answers::words(&expect(&folder, "hunt q.yaml --effort 1 --until new", 1, &["A file accepts it"]));
+    let text =
+        crate::answers::words(&expect(&folder, "hunt q.yaml --effort 1 --until new -v", 1, &["A file accepts it"]));
     let line = text.split('`').find(|part| part.starts_with("expect: ")).expect("a line to paste");
     write_question(&folder, &format!("{design}{line}"));
-    expect(&folder, "hunt q.yaml --effort 1 --until owner-commit-accepted", 0, &["Expected by the file"]);
+    expect(&folder, "hunt q.yaml --effort 1 --until owner-commit-accepted", 0, &["Accepted by the file"]);
 }
 
 #[test]
@@ -184,7 +186,7 @@ fn a_question_that_tests_nothing_is_an_error_in_its_first_line_too() {
 fn a_spare_broker_hides_no_cost() {
     for brokers in [3, 4] {
         let hunt = format!("hunt controller/4.4 --rule election_completes_reassignment=true --set brokers={brokers}");
-        expect(&Folder::new(), &format!("{hunt} {HUNT} --until new"), 1, &["Added: the design loses a record"]);
+        expect(&Folder::new(), &format!("{hunt} {HUNT} --until new"), 1, &["the design loses a record"]);
     }
 }
 
@@ -198,14 +200,14 @@ fn a_rule_that_fixes_a_long_counterexample_has_taken_effect() {
 #[test]
 fn a_cost_shows_in_a_larger_group_too() {
     let hunt = "hunt fencing/fixed --rule heartbeat_fields=all --set members=3 --effort 1 --until new";
-    expect(&Folder::new(), hunt, 1, &["Added: ", "group-epochs-monotonic"]);
+    expect(&Folder::new(), hunt, 1, &["group-epochs-monotonic"]);
 }
 
 /// With a follower, a known limit violates the same property in fewer steps.
 #[test]
 fn a_shorter_known_violation_does_not_hide_an_added_one() {
     let hunt = "hunt compaction/fixed+stays-at-the-horizon --set replication.factor=2 --effort 1 --fail-on new";
-    expect(&Folder::new(), &format!("{hunt} --until new"), 1, &["Added: ", "tombstone-removed"]);
+    expect(&Folder::new(), &format!("{hunt} --until new"), 1, &["introduced  tombstone-removed"]);
 }
 
 #[test]
@@ -316,7 +318,7 @@ fn a_kip_does_not_list_a_fault_as_both_covered_and_not_covered() {
 fn a_property_that_breaks_only_after_an_unclean_election_fails_unless_the_user_rules_those_out() {
     let pins = only_faults("tiering", "");
     let hunt = format!("hunt tiering/4.4+read-ignores-epoch --effort 1 --threads 1 --no-stored-paths {pins}");
-    expect(&Folder::new(), &hunt, 1, &["Added: response-has-committed-records", "elects B uncleanly"]);
+    expect(&Folder::new(), &hunt, 1, &["introduced  response-has-committed-records", "with unclean elections"]);
     expect(&Folder::new(), &format!("{hunt} --set unclean=false"), 0, &["no added harm found"]);
     // This one needs old brokers, which are off, and an election too.
     expect(

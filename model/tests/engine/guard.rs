@@ -67,7 +67,7 @@ fn a_known_limit_does_not_excuse_an_undone_fix_with_the_same_events() {
         let output = expect(&folder, &format!("check fencing/{variant}/{bounds} {undone}"), 1, &["GROUP_MAX_SIZE"]);
         assert!(!output.contains("The group is full"), "{output}");
         let hunt = format!("hunt fencing/{variant} {undone} --effort 1 --fail-on new --until new");
-        expect(&folder, &hunt, 1, &["Added: fenced-client-rejoins"]);
+        expect(&folder, &hunt, 1, &["introduced  KAFKA-20601"]);
     }
     let full = "check fencing/fixed/general:outside=1:max_size=1";
     expect(&folder, full, 1, &["The group is full"]);
@@ -77,7 +77,7 @@ fn a_known_limit_does_not_excuse_an_undone_fix_with_the_same_events() {
 #[test]
 fn a_fix_is_blamed_for_a_finding_that_it_reaches_in_smaller_bounds() {
     let hunt = "hunt compaction/3.0 --rule KIP-534=applied --effort 1 --fail-on new --until stale-abort-entry";
-    expect(&Folder::new(), hunt, 1, &["Added: Known finding stale-abort-entry"]);
+    expect(&Folder::new(), hunt, 1, &["Sooner: Known finding stale-abort-entry"]);
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_hunt_does_not_blame_a_release_for_a_later_bug() {
 fn a_stored_path_keeps_its_unclean_elections_unless_the_user_rules_them_out() {
     let folder = Folder::new();
     let hunt = "hunt tiering/fixed --rule reads_within_epochs=false --effort 1 --fail-on new --until new";
-    expect(&folder, hunt, 1, &["Added: Known finding unclean-remote-read"]);
+    expect(&folder, hunt, 1, &["introduced  unclean-remote-read"]);
     expect(&folder, &format!("{hunt} --set unclean=false"), 2, &["took no effect"]);
 }
 

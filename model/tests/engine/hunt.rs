@@ -35,7 +35,7 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
     let text = expect(&folder, &hunt, 1, &["without the mutant revoked-at-once", "Not covered"]);
     // Besides the entry of the result, the cause is printed as soon as it is found.
-    assert!(text.contains("\nFAIL  Added: ") && text.contains("\nAdded: "), "{text}");
+    assert!(text.contains("\nFAIL  Introduced: ") && text.contains("\nAdded: "), "{text}");
     assert!(read(&folder, "j").contains("<failure") && read(&folder, "m").contains("FAILED"));
     let found = entry(&folder, "revoked-at-once");
     let [name, property] = ["configuration", "name"].map(|key| found[key].as_str().expect("text"));
@@ -86,7 +86,7 @@ fn a_hunt_stops_at_a_finding_that_has_no_rule() {
 #[test]
 fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
     let design = "compaction/fixed:offsets=1:rolls=1:clock=2:retention=1:producers=0:watch=true:replicas=1";
-    let hunt = format!("hunt {design} --rule tombstones=checkpoint-list --until new --time-limit 600");
+    let hunt = format!("hunt {design} --rule tombstones=checkpoint-list --until new --time-limit 600 --verbose");
     let text = expect(&Folder::new(), &hunt, 1, &[": idle-log-drops-tombstones is violated"]);
     assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains("only delay a known limit: No cleaning"));
 }
@@ -209,7 +209,7 @@ fn a_page_compares_with_the_one_rule_that_fixes_its_bug() {
 fn a_third_broker_does_not_hide_a_regression() {
     let hunt = "hunt replication/fixed --effort 1 --fail-on new --until new --set replication.factor=3 --set min.insync.replicas=2";
     for rule in ["future_replica=asks-once", "KIP-279=undone", "KIP-903=undone"] {
-        expect(&Folder::new(), &format!("{hunt} --rule {rule}"), 1, &["Added: "]);
+        expect(&Folder::new(), &format!("{hunt} --rule {rule}"), 1, &["introduced  "]);
     }
 }
 
@@ -287,7 +287,7 @@ fn the_controller_and_tiering_also_keep_their_settings() {
 #[ignore = "runs in the release pass"]
 fn every_cause_is_in_the_users_own_design() {
     let hunt = "hunt fencing/fixed --rule commit_check=none --effort 1 --fail-on new --verbose";
-    let text = expect(&Folder::new(), hunt, 1, &["FAIL  Added: no-zombie-commit is violated"]);
+    let text = expect(&Folder::new(), hunt, 1, &["FAIL  Introduced: no-zombie-commit is violated"]);
     for entry in text.split("\n\n").filter(|entry| entry.starts_with(['F', 'K']) && entry.contains("fails in")) {
         assert!(entry.contains("rule.commit_check=none") && entry.matches(":rule.").count() == 1, "{entry}");
     }

@@ -48,6 +48,7 @@ mod releases;
 mod reports;
 mod resend;
 mod result_pages;
+mod review_rows;
 mod route;
 mod saved;
 mod scenario;

@@ -92,7 +92,8 @@ pub(crate) fn assert_pages_agree(folder: &Folder) -> BTreeSet<String> {
             assert!(own.contains("id=\"with-fix\"") && own.contains(&format!("show {other} --path")), "{command}");
         }
     }
-    let is_added: Vec<_> = pages.iter().map(|page| page.contains("<h1>Added: ")).collect();
+    let leads = ["Added", "Introduced", "Trade-off", "Sooner"].map(|lead| format!("<h1>{lead}: "));
+    let is_added: Vec<_> = pages.iter().map(|page| leads.iter().any(|lead| page.contains(lead))).collect();
     assert!(is_added.is_sorted_by(|first, second| first >= second), "{index}");
     effects
 }

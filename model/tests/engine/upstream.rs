@@ -76,7 +76,7 @@ fn the_name_of_a_pending_change_leads_to_its_review_and_its_finding() {
 fn a_review_shows_the_loss_of_a_cause_that_also_stalls() {
     let (code, text) = Folder::new().run("hunt replication/4.4 --rule KAFKA-18477=applied --effort 0.2");
     assert_eq!(code, 1, "{text}");
-    let is_first = |loss: &str| text.contains(&format!("FAIL  Added: {loss} is violated"));
+    let is_first = |loss: &str| text.contains(&format!("introduced  {loss}: breaks this promise"));
     assert!(["no-acked-record-lost", "leader-has-committed", "isr-has-committed"].into_iter().any(is_first), "{text}");
 }
 

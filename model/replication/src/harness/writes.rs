@@ -43,7 +43,9 @@ pub(super) fn obstacle(world: &World<Replication>, state: &State) -> Option<Stri
         None if end.actors.controller.now.leader == NOBODY => "the partition has no leader".to_owned(),
         None => format!("the elected broker {} does not lead", broker(end.actors.controller.now.leader)),
         Some(one) if one.isr.count_ones() < minimum => {
-            format!("the ISR {} stays below the minimum of {minimum}", set(one.isr))
+            let fenced = end.actors.controller.now.fenced;
+            let cause = if fenced == 0 { String::new() } else { format!(" while {} is fenced", set(fenced)) };
+            format!("the ISR {} stays below the minimum of {minimum}{cause}", set(one.isr))
         }
         Some(one) => match members(one.maximal_isr()).find(|id| !keeps_up(&end, one, *id)) {
             Some(id) => format!("the leader keeps waiting for {}, which does not reach its log end", broker(id)),
@@ -161,4 +163,36 @@ fn due(world: &World<Replication>, state: &State) -> Vec<ActionOf<Replication>> 
 
 fn after(world: &World<Replication>, state: &State, action: ActionOf<Replication>) -> State {
     world.peek(state, action).expect("the message is in flight")
+}
+
+#[cfg(test)]
+mod tests {
+    use fencepost_engine::simulate::Random;
+    use fencepost_registry::config::{Question, configure};
+    use stateright::Model;
+
+    use super::{Replication, World, is_at_rest, is_ready, tried};
+
+    #[test]
+    fn a_state_that_is_ready_at_rest_acknowledges_a_write() {
+        let bounds = "general:brokers=3:min_isr=2:writes=1,1,0:chosen=2:crashes=1,1,0:fences=1:fenced=B:unfences=1";
+        let mut ready = 0;
+        for (seed, variant) in (0..).zip(["fixed", "kip-101", "kip-320", "high-watermark"].repeat(25)) {
+            let question = Question::parse(&format!("replication/{variant}/{bounds}")).expect("a name");
+            let world = World::new(configure::<Replication>(&question).expect("a configuration").instance.protocol);
+            let mut random = Random::new(seed, 0);
+            let mut state = world.initial();
+            for _ in 0..40 {
+                if is_ready(&world, &state) && is_at_rest(&world, &state) {
+                    assert!(tried(&world, &state).is_ok(), "{variant}, seed {seed}");
+                    ready += 1;
+                }
+                let mut actions = Vec::new();
+                world.actions(&state, &mut actions);
+                let Some(index) = random.choose(actions.len()) else { break };
+                state = world.next_state(&state, actions[index]).expect("an enabled action has a successor");
+            }
+        }
+        assert!(ready > 20, "{ready}");
+    }
 }

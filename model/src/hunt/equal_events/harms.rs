@@ -13,7 +13,7 @@ use fencepost_registry::config::Question;
 use crate::cause::{Case, Cause, Diagnoser, Repair, harm_rank, repaired, trigger_of};
 use crate::compare::{Compared, Sides};
 use crate::hunt::Entry;
-use crate::hunt::kind::HarmKind;
+use crate::hunt::kind::{HarmKind, is_outage};
 use crate::hunt::patch::Runs;
 use crate::hunt::review::Reviewer;
 use crate::hunt::watch::locked;
@@ -83,18 +83,34 @@ impl Reviewer<'_> {
         });
     }
 
-    /// A finding whose events are on the cost's path and whose fix removes it. A known limit without a fix has only its
-    /// events, so it counts if the change also adds one of its violations.
+    /// The known bug behind a cost. That is the cause of a stall on its path, or else a bug whose fix removes it. A known
+    /// limit without a fix has only its events, so it counts if the change also adds one of its violations.
     pub(in crate::hunt) fn known_cause_of(&self, cost: &Cost, entries: &[Entry]) -> Option<Cause> {
         let design = self.pair.design;
         let Cost { sides, harmful, .. } = cost;
-        let events = sides.changed.instance.events_on(&harmful.path, 0);
-        let removes = |fix: &Repair| self.has_harm(sides, &repaired(&sides.question, [fix]), harmful) == Some(false);
-        for fix in design.repairs.iter().filter(|fix| fix.keeps_change(&design.config)) {
-            let finding = fix.findings(design.config.model()).find(|finding| trigger_of(finding).is_on(&events));
-            if finding.is_some() && removes(fix) {
-                return finding.map(Cause::Finding);
+        let instance = sides.changed.instance.as_ref();
+        let diagnoser = Diagnoser::quick(design.diagnoser.registry);
+        for property in instance.violated(&harmful.path).expect("the graph has this path") {
+            if cost.outage.is_some()
+                && is_outage(instance.model(), instance.property_name(property.id))
+                && let Some(diagnosis) = diagnoser.diagnose_path(instance, &harmful.path, property.id)
+                && let Some(known) = diagnosis.known()
+            {
+                return Some(known.clone());
             }
+        }
+        let events = instance.events_on(&harmful.path, 0);
+        let mut suspects = Vec::new();
+        for bug in design.bugs_beyond(self.pair.baseline) {
+            suspects.extend(design.fix_of(bug).map(|fix| Cause::FixedInKafka(bug, fix)));
+        }
+        for fix in design.repairs.iter().filter(|fix| fix.keeps_change(&design.config)) {
+            let finding = fix.findings(instance.model()).find(|finding| trigger_of(finding).is_on(&events));
+            suspects.extend(finding.map(Cause::Finding));
+        }
+        let removes = |fix: Repair| self.has_harm(sides, &repaired(&sides.question, [&fix]), harmful) == Some(false);
+        if let Some(known) = suspects.into_iter().find(|suspect| suspect.repair().is_some_and(removes)) {
+            return Some(known);
         }
         let is_loss = harmful.harm == Harm::Loses;
         let fits = |limit: &&'static Bug| {

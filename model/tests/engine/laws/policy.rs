@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use fencepost_bugs::{Bug, Cost};
+use fencepost_bugs::{Bug, Cost, Status};
+use fencepost_engine::keys::text;
 use fencepost_model::testing::cause::Repair;
 use fencepost_model::testing::embedded::MODELS;
 use fencepost_model::testing::hunt::Stored;
 use fencepost_registry::Registry;
+use fencepost_registry::config::Question;
 use serde_json::Value;
 
 use crate::program::Folder;
@@ -105,16 +107,43 @@ fn harmful_changes(registry: &Registry) -> Vec<String> {
     for cost in Cost::all() {
         all.insert(format!("{}/latest --rule {}", cost.model, cost.rule));
     }
-    for bug in Bug::of_kafka().iter().filter(|bug| Repair::of(bug).is_some()) {
-        if MODELS.iter().any(|model| model.name() == bug.protocol) && bug.rule.is_some() {
-            all.insert(format!("{}/fixed --rule {}=undone", bug.protocol, bug.name));
+    for bug in Bug::all().filter(|bug| MODELS.iter().any(|model| model.name() == bug.protocol)) {
+        let rules = |design: &str| {
+            let question = Question::parse(&format!("{}/{design}/general", bug.protocol)).expect("a name");
+            registry.configure(&question).expect("a configuration").rules
+        };
+        let has = |design, (key, value): (&str, &str)| {
+            rules(design).iter().any(|rule| rule.name == key && text(&rule.value) == value)
+        };
+        match (bug.status, bug.rule) {
+            (Status::Past, _) if Repair::of(bug).is_some() => {
+                let design = if bug.fixed_in.is_empty() { "fixed" } else { "latest" };
+                all.insert(format!("{}/{design} --rule {}=undone", bug.protocol, bug.name));
+            }
+            // No design has an unsafe fix, so no change can undo it.
+            (Status::Finding, Some(fix)) if has("fixed", fix) => {
+                all.insert(format!("{}/fixed --rule {}=undone", bug.protocol, bug.name));
+            }
+            (Status::Limit, Some(fix @ (key, _))) if has("fixed", fix) && !has("latest", fix) => {
+                let kafka = rules("latest").into_iter().find(|rule| rule.name == key).expect("the model has the rule");
+                all.insert(format!("{}/fixed --rule {key}={}", bug.protocol, text(&kafka.value)));
+            }
+            _ => {}
         }
     }
     for model in MODELS {
         for stored in Stored::all(registry, model.name()).iter().filter(|stored| !stored.is_boundary) {
             let parts = stored.origin.parts();
-            if stored.about.contains('=') {
-                all.insert(format!("{}/{} --rule {}", model.name(), parts.variant, stored.about));
+            let design = format!("{}/{}", model.name(), parts.variant);
+            if let Some(mutant) = parts.mutant.filter(|mutant| *mutant == stored.about) {
+                all.insert(format!("{design}+{mutant}"));
+            } else if let Some((key, _)) = stored.about.split_once('=') {
+                // The path's own variant can have the rule already.
+                let is_change = stored.config.changed_rules.iter().any(|(own, _)| own == key);
+                let design = if is_change { design } else { format!("{}/fixed", model.name()) };
+                let others = stored.config.changed_rules.iter().filter(|(own, _)| own != key && is_change);
+                let others: String = others.flat_map(|(key, value)| [" --rule ", key, "=", value]).collect();
+                all.insert(format!("{design} --rule {}{others}", stored.about));
             }
         }
     }
@@ -127,7 +156,11 @@ fn each_recorded_harm_fails_the_review_of_its_change() {
     println!("{} changes", changes.len());
     play(4, |draw| {
         let change = draw.item(&changes);
-        let (code, printed) = Folder::new().run(&format!("hunt {change} --until new {HUNT}"));
-        assert_eq!(code, 1, "{change}\n{printed}");
+        let folder = Folder::new();
+        let (code, printed) = folder.run(&format!("hunt {change} --until new {HUNT}"));
+        let report = folder.report();
+        let list = |key: &str| report[key].as_array().cloned().unwrap_or_default();
+        let is_added = list("verdicts").iter().any(|one| one["change"] == "added") || !list("costs").is_empty();
+        assert!(code == 1 && is_added, "{change} exits with {code}\n{printed}");
     });
 }

@@ -6,7 +6,7 @@ use fencepost_bugs::Bug;
 use fencepost_engine::simulate::Random;
 use fencepost_model::testing::compare::{Effect, Presence};
 use fencepost_model::testing::embedded::{MODELS, Model};
-use fencepost_model::testing::hunt::{Entry, Hunt, HuntResult, Label, Options, request_of};
+use fencepost_model::testing::hunt::{Entry, Hunt, HuntResult, Label, Options, Row, Verdict, request_of, rows};
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
 use std::collections::BTreeSet;
@@ -24,7 +24,6 @@ fn random_designs(model: &str, random: &mut Random) -> [Question; 2] {
     if shared.0 == own.0 { [design(&[own]), design(&[])] } else { [design(&[shared, own]), design(&[shared])] }
 }
 
-/// The two sides have different efforts, so that they find different paths.
 fn compared(registry: &Registry, design: &Question, baseline: &Question, seed: u64) -> HuntResult {
     let mut request = request_of(design.clone(), None, registry).expect("a design");
     request.baseline = Some(baseline.clone());
@@ -55,7 +54,9 @@ fn assert_laws(model: &str, seed: u64, random: &mut Random) -> usize {
     let [with, without] = random_designs(model, random);
     let itself = compared(&registry, &with, &with, seed);
     assert_eq!(names(&itself, Effect::Unchanged).len(), itself.entries.len() + itself.fixed.len(), "{with:?}");
-    let (applied, undone) = (compared(&registry, &with, &without, seed), compared(&registry, &without, &with, seed));
+    // With another seed, the two reviews find different paths.
+    let (applied, undone) =
+        (compared(&registry, &with, &without, seed), compared(&registry, &without, &with, seed + 1));
     let added = names(&undone, Effect::Added);
     let fixed = names(&applied, Effect::Fixed);
     assert!(fixed.is_subset(&added), "{with:?}: {fixed:?} {added:?}");
@@ -63,7 +64,9 @@ fn assert_laws(model: &str, seed: u64, random: &mut Random) -> usize {
     let entries = undone.entries.iter().map(|one| &one.entry);
     for entry in entries.filter(|entry| entry.is_added() && !fixed.contains(&entry.name())) {
         let presence = entry.compared.as_ref().map(|one| &one.presence);
-        assert!(matches!(presence, Some(Presence::Avoided { .. })), "{with:?}: {}", entry.name());
+        let is_partial = |row: &Row<'_>| row.verdict == Verdict::Partly && row.has_cause(&entry.name());
+        let is_sooner = matches!(presence, Some(Presence::Avoided { .. })) || rows(&applied).iter().any(is_partial);
+        assert!(is_sooner, "{with:?}: {}", entry.name());
     }
     fixed.len()
 }
