@@ -66,7 +66,7 @@ pub struct Consumer {
     /// True while the application has an open transaction.
     pub transaction: bool,
     /// Ghost state for `held-partition-commit-accepted` (S4'): the number of times that the client has released each
-    /// partition, modulo 4, in two bits per partition.
+    /// partition, in its [bits](crate::setting::Bounds::grip_bits).
     pub grip: u8,
     /// The number of non-transactional commits sent so far, without retries.
     pub commits: u8,

@@ -307,3 +307,14 @@ fn the_name_of_a_deleted_limit_is_still_accepted() {
         expect(&folder, &format!("{command} {name}"), 0, &["commit-after-rejoin"]);
     }
 }
+
+/// An observer must not lose count: of a client's four releases of one partition, or of data behind two aborts.
+#[test]
+fn a_long_history_breaks_no_property_in_an_observer_alone() {
+    let releases = "fencing/4.4/general:members=1:commits=1:sessions=2:leaves=1:returns=1:grip=true";
+    let aborts = "compaction/fixed/general:offsets=4:keys=1:producers=1:empty_transactions=true:rolls=2:grain=steps";
+    let aborts = format!("{aborts}:deletes_records=true:watch=true");
+    for (name, property) in [(releases, "held-partition-commit-accepted"), (&aborts, "marker-removed")] {
+        expect(&Folder::new(), &format!("show {name} --violates {property}"), 1, &["holds"]);
+    }
+}

@@ -40,7 +40,26 @@ impl<'a> Scanned<'a> {
                 && batch.producer() == marker.producer()
                 && (!batch.is_control() || ends_data(batch))
         });
-        !is_unindexed(marker) && previous.map_or_else(|| self.earlier.has_data(marker), Batch::is_transactional_data)
+        let has_own = previous.map_or_else(|| self.earlier.has_data(marker), Batch::is_transactional_data);
+        !is_unindexed(marker) && (has_own || is_commit && self.inherits_data(marker))
+    }
+
+    /// True if a commit gets the data of an abort below the log start, although other aborts lie between them.
+    fn inherits_data(&self, commit: &Batch) -> bool {
+        let mut is_below_start = false;
+        for batch in self.log.batches.iter().rev().filter(|batch| (self.from..commit.base).contains(&batch.base)) {
+            if batch.producer() != commit.producer() {
+                continue;
+            }
+            if batch.kind() == Kind::Commit && !batch.is_empty() {
+                return false;
+            }
+            is_below_start |= batch.kind() == Kind::Abort && batch.base < self.log.start;
+            if is_below_start && batch.is_transactional_data() {
+                return true;
+            }
+        }
+        self.earlier.has_data(commit)
     }
 
     /// True if a consumer could read records of this marker's transaction when the round started.

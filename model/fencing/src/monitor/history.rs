@@ -99,9 +99,9 @@ pub(crate) fn observe_consumer(setting: &Setting, before: &Consumer, sent: &mut 
         return;
     }
     for partition in before.owned.minus(after.owned).iter() {
-        let shift = 2 * partition;
-        let count = ((before.grip >> shift & 3) + 1) & 3;
-        after.grip = after.grip & !(3 << shift) | count << shift;
+        let bits = setting.bounds.grip_bits(partition);
+        let one = bits.isolate_lowest_one();
+        after.grip = after.grip & !bits | (before.grip & bits).wrapping_add(one) & bits;
     }
     if let Some(Msg::Commit(commit) | Msg::Hand(commit)) = sent {
         commit.grip = after.grip;

@@ -164,10 +164,7 @@ pub(super) fn held_throughout(world: &World<Fencing>, state: &State, commit: &Co
         && client.life == Life::Active
         && member_of(state, commit.slot).exists()
         && commit.partitions.within(client.owned)
-        && commit
-            .partitions
-            .iter()
-            .all(|partition| client.grip >> (2 * partition) & 3 == commit.grip >> (2 * partition) & 3)
+        && commit.partitions.iter().all(|partition| (client.grip ^ commit.grip) & bounds.grip_bits(partition) == 0)
 }
 
 /// True if the commit's epoch is below the assignment epoch of one of its partitions, so it predates that assignment.

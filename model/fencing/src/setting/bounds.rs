@@ -119,6 +119,12 @@ impl Bounds {
         slot % self.members
     }
 
+    /// The bits in which a client counts its releases of a partition.
+    #[must_use]
+    pub fn grip_bits(&self, partition: u8) -> u8 {
+        if self.topics.count() <= 2 { 0b1111 << (4 * partition) } else { 0b11 << (2 * partition) }
+    }
+
     /// Returns the number of possible member ids, including those after restarts.
     #[must_use]
     pub fn slots(&self) -> u8 {

@@ -136,11 +136,13 @@ impl Tunable for Fencing {
             (members * per_member + targets + 2 * removals + subscriptions).saturating_add(rejections),
             1..=MISSING.cast_unsigned() - 1,
         )?;
-        let losses = targets.div_ceil(2) + removals + leaves + subscriptions + give_ups + bounds.fail_overs;
+        // A leave request that arrives after the member's return removes it a second time.
+        let departures = leaves + leaves.min(bounds.returns);
+        let losses = targets.div_ceil(2) + removals + departures + subscriptions + give_ups + bounds.fail_overs;
         within(
             "with grip, the number of times that a member can lose a partition",
             losses * u8::from(bounds.grip),
-            0..=3,
+            0..=bounds.grip_bits(0),
         )
     }
 
