@@ -120,6 +120,14 @@ fn law_every_line_that_show_prints_for_a_step_is_among_its_words() {
     });
 }
 
+fn can_follow(instance: &dyn ModelInstance, path: &Indices, phrase: &Phrase, steps: usize) -> bool {
+    let actions = instance.next_actions(path).expect("the path fits").len();
+    (0..actions).map(|action| Indices([&path.0[..], &[action]].concat())).any(|longer| {
+        let words = instance.words_on(&longer).expect("the path fits");
+        phrase.is_among(&words[path.steps()]) || steps > 1 && can_follow(instance, &longer, phrase, steps - 1)
+    })
+}
+
 /// The search computes a step's words from its own states, and this law from whole paths of the full model.
 #[test]
 fn law_an_event_is_judged_as_the_printed_runs_show_it() {
@@ -158,6 +166,10 @@ fn law_an_event_is_judged_as_the_printed_runs_show_it() {
         let [never, happens] = [0, 1].map(|index| &result.events[index]);
         assert!(result.events.iter().all(|one| !matches!(one.outcome, EventOutcome::Undecided)), "{text}");
         assert!(never.counterexample().map_or(!has_event(&calm), has_event), "never {text}");
-        assert!(happens.counterexample().map_or(has_event(&calm), |run| !has_event(run)), "happens {text}");
+        match happens.counterexample() {
+            Some(run) => assert!(!has_event(run), "happens {text}"),
+            // A run at rest goes on with its periodic requests.
+            None => assert!(has_event(&calm) || can_follow(instance, &calm.path, phrase, 4), "happens {text}"),
+        }
     });
 }

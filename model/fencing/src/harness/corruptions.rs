@@ -63,7 +63,7 @@ fn a_wrong_commit_response_is_noticed() {
             }),
             Violates(AddedElement, "heartbeat-takes-effect", |_, _, output, after| {
                 if output.refused {
-                    after.now.members[0].mark = 1;
+                    after.now.members[0].mark += 1;
                 }
             }),
             Violates(DiscardedEffect, "commit-takes-effect", |before, _, _, after| {
