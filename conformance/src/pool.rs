@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use indexmap::IndexMap;
 
 /// Calls `work` for each item, on `jobs` threads. After a break, the items in progress end, and no other starts.

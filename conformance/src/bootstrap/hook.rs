@@ -10,7 +10,7 @@ use kafka_protocol::messages::BrokerId;
 
 use super::client::error::{Error, Result};
 use super::partition::Partition;
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::driver::process::{CANCEL_INTERVAL, Process};
 
 pub(super) struct Hook {

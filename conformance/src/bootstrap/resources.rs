@@ -14,7 +14,7 @@ use super::client::Client;
 use super::client::error::{Error, Result};
 use super::partition::Partition;
 use super::producer::Producer;
-use crate::sync::lock;
+use crate::targets::sync::lock;
 
 const CREATE_TIME: (&str, &str) = ("message.timestamp.type", "CreateTime");
 /// Kafka 3.6 to 3.9 take the largest value for an unset one, and then apply the cluster's older limit.

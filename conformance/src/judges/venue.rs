@@ -9,7 +9,7 @@ use super::{End, History, Judge, Observed};
 use crate::assessment::promises::BugTest;
 use crate::replay::harms::Harms;
 use crate::subjects::Instances;
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind, Hello, Live, Settings};
 

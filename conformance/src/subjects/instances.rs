@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use super::{Instance, Subject};
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::Fault;
 
 /// An instance that has crashed or hung is not put back, so it costs only its own test.

@@ -18,7 +18,7 @@ use super::response::{Exchange, Response, api_name};
 use super::versions::{VersionCap, Versions};
 use super::{text, tls};
 use crate::codec::{self, CodecError};
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::{Fault, FaultKind};
 
 const FRAME_LIMIT: usize = 4 << 20;

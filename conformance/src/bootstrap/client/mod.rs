@@ -24,7 +24,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::{Request, StrBytes};
 
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::{Fault, FaultKind};
 use connection::Connection;
 use error::{Error, Result, check};

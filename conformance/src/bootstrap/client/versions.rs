@@ -9,7 +9,7 @@ use kafka_protocol::messages::{ApiKey, ApiVersionsResponse};
 
 use super::error::{Error, Result};
 use super::response::api_name;
-use crate::sync::lock;
+use crate::targets::sync::lock;
 
 /// The keys and versions of the requests whose response could not be decoded. `None` if the run keeps using them.
 pub(super) type Invalid = Option<Arc<Mutex<BTreeSet<(i16, i16)>>>>;

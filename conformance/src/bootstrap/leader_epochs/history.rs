@@ -19,7 +19,7 @@ use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::produced;
 use crate::bootstrap::resources::{Namespace, Resources};
 pub(super) use crate::protocols::consumer::adapter::convert::{ABORT, COMMIT};
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::FaultKind;
 
 /// The most leader changes of one partition.

@@ -117,10 +117,14 @@ impl Group<'_> {
     pub(super) fn end_step(&mut self) -> Result<(), Stop> {
         self.pass_step()?;
         for (&member, state) in self.members.iter().filter(|(_, it)| !it.client.owned.is_empty()) {
-            let singles = state.client.owned.iter().map(|(&partition, &grant)| [(partition, grant)].into());
-            for partitions in singles.chain([state.client.owned.clone()]) {
-                self.commits.in_flight.entry(Commit { member, epoch: state.client.epoch, partitions }).or_default();
+            let whole = Commit { member, epoch: state.client.epoch, partitions: state.client.owned.clone() };
+            if self.commits.in_flight.contains_key(&whole) {
+                continue;
             }
+            for (&partition, &grant) in &whole.partitions {
+                self.commits.in_flight.entry(Commit { partitions: [(partition, grant)].into(), ..whole }).or_default();
+            }
+            self.commits.in_flight.insert(whole, None);
         }
         if self.commits.are_held { Ok(()) } else { self.deliver_commits() }
     }
@@ -188,7 +192,8 @@ impl Group<'_> {
             }
         };
         let operation = if is_transactional { TXN_COMMIT } else { "commit" };
-        let promise = if self.taken(commit).is_empty() { OWNER_ACCEPTED } else { FORMER_OWNER_REFUSED };
+        let taken = self.taken(commit);
+        let promise = if taken.is_empty() { OWNER_ACCEPTED } else { FORMER_OWNER_REFUSED };
         let listed = match self.request(operation, Some(promise), request)? {
             None => {
                 self.commits.transactional.remove(&commit.member);
@@ -202,13 +207,13 @@ impl Group<'_> {
         let is_whole = offsets.len() == commit.partitions.len();
         // A broker may refuse an offset beyond the end of its log.
         if self.live.is_none() || offset.is_none_or(|chosen| chosen <= number) || is_whole {
-            self.judge(commit, operation, &offsets.keys().copied().collect());
+            self.judge(commit, &taken, operation, &offsets.keys().copied().collect());
         }
         self.note_accepted(offsets, producer, is_whole)
     }
 
-    fn judge(&mut self, commit: &Commit, operation: &'static str, accepted: &Partitions) {
-        let (name, taken) = (commit.member, self.taken(commit));
+    fn judge(&mut self, commit: &Commit, taken: &Partitions, operation: &'static str, accepted: &Partitions) {
+        let name = commit.member;
         let known = &self.members[&name].known;
         let (is_older, works) =
             (known.is_member && commit.epoch < known.epoch, self.commits.working.contains(operation));
@@ -234,12 +239,12 @@ impl Group<'_> {
                 self.count(FORMER_OWNER_REFUSED);
                 // Kafka would have kept the epoch in which the member gave these up, and would accept the commit.
                 let excuses = &self.members[&name].excuses;
-                let exposed: Vec<_> = (&taken - accepted).iter().filter_map(|it| excuses.get(it).copied()).collect();
+                let exposed: Vec<_> = taken.difference(accepted).filter_map(|it| excuses.get(it).copied()).collect();
                 for finding in exposed {
                     self.count(finding);
                 }
             }
-            for partition in &taken & accepted {
+            for &partition in taken.intersection(accepted) {
                 self.judge_zombie(commit, partition);
             }
             taken.is_disjoint(accepted).then_some(OLDER_ZOMBIE_REFUSED)

@@ -68,7 +68,10 @@ impl Group<'_> {
         let bugs = &self.excuses.bugs;
         let has_smaller = bugs.contains(SMALLER_SUBSCRIPTION) || !bugs.contains(SECOND_REVOCATION);
         let mut found = Vec::new();
-        for commit in self.commits.in_flight.keys().filter(|it| (it.member, it.epoch) == (name, before.epoch)) {
+        for commit in self.commits.in_flight.keys().filter(|it| it.member == name && it.epoch == before.epoch) {
+            if commit.partitions.keys().all(|partition| after.owned.contains(partition)) {
+                continue;
+            }
             // A heartbeat after the handover cannot have caused it.
             let taken = self.taken(commit);
             let released = commit.partitions.keys().filter(|it| !after.owned.contains(it) && !taken.contains(it));

@@ -14,7 +14,7 @@ use super::draw::Draw;
 use super::history::{Assignment, Name, Partition, Step, Topic, Topics, partitions, topics_of};
 use super::members::Member;
 use super::offsets::{Inputs, Offsets};
-use super::{CONVERGES, MEMBER_STAYS, OWNER_ACCEPTED, STORED};
+use super::{CONVERGES, OWNER_ACCEPTED, STORED};
 use crate::assessment::situations;
 use crate::judges::{End, Excuses, History, INTERNAL_ERROR, Observed, Stage};
 use crate::protocols::fencing::phrases;
@@ -299,13 +299,14 @@ impl Group<'_> {
 
     /// Scripts an assignment that a real assignor could compute for the present members and subscriptions.
     pub(super) fn assign(&mut self) -> Result<(), Stop> {
+        let Some(last) = &self.target else { return Ok(()) };
         let mut target = Assignment::new();
         for (partition, names) in &self.preferences {
             if let Some(name) = names.iter().find(|name| self.members[name].wants(*partition)) {
                 target.entry(*name).or_default().insert(*partition);
             }
         }
-        if self.target.as_ref().is_some_and(|last| *last != target) {
+        if *last != target {
             self.target = self.cause("target", CONVERGES, &json!(target))?.then_some(target);
         }
         Ok(())
@@ -318,12 +319,6 @@ impl Group<'_> {
             Some(Err(error)) => Err(Stop::Fault(Fault::broken(format!("`{operation}` failed with {error}")))),
             response => Ok(response.is_some()),
         }
-    }
-
-    /// Sends a request about membership.
-    pub(super) fn send(&mut self, operation: &str, fields: &Value) -> Result<Response, Stop> {
-        let request = json::from_value(&json!({ operation: fields })).expect("a valid operation");
-        self.request(operation, Some(MEMBER_STAYS), request)
     }
 
     /// True if a driver must have this operation. A user who allows the promise about one can do without it.

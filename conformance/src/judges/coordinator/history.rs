@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
-use fencepost_fixtures::names::{MemberName, TopicPartition};
+use fencepost_fixtures::names::{MemberName, TopicName, TopicPartition};
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumString, IntoStaticStr, VariantArray};
 
@@ -43,7 +43,18 @@ impl Name {
     }
 }
 
+impl Topic {
+    pub(super) fn in_requests(self) -> TopicName {
+        <&str>::from(self).parse().expect("a valid name")
+    }
+}
+
 impl Partition {
+    /// `None` if no history can have it.
+    pub(super) fn named(name: &TopicPartition) -> Option<Self> {
+        Some(Self { topic: name.topic.parse().ok()?, index: name.partition.try_into().ok()? })
+    }
+
     pub(super) fn name(self) -> TopicPartition {
         TopicPartition::new(self.topic.into(), self.index.into())
     }

@@ -4,11 +4,9 @@
 //! a new one. Nobody reads its response, and the coordinator may fence its sender. The sender's next request is a full
 //! heartbeat, which shows a careful coordinator that the old one has misled it.
 
-use serde_json::json;
-
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partitions};
-use super::members::Member;
+use super::members::{Member, heartbeat_of};
 use crate::assessment::situations::HEARTBEAT_REPEATED;
 
 /// A heartbeat's epoch, and its owned partitions if it has that field.
@@ -47,8 +45,7 @@ impl Group<'_> {
             held.filter(|it| owned.as_ref().is_some_and(|owned| !owned.contains(it))).collect();
 
         self.assign()?;
-        let request = json!({ "member": name, "epoch": epoch, "owned": owned });
-        let Some(response) = self.send("heartbeat", &request)? else { return Ok(()) };
+        let Some(response) = self.send_heartbeat(heartbeat_of(name, epoch, owned.as_ref()))? else { return Ok(()) };
         self.count(HEARTBEAT_REPEATED);
         self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
         match response.ok().filter(|answer| answer.epoch.is_none_or(|epoch| epoch.0 >= 0)) {

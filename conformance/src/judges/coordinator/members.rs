@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use fencepost_fixtures::names::TopicPartition;
+use fencepost_fixtures::fencing::{Heartbeat, Leave, Operation};
+use fencepost_fixtures::names::{Epoch, TopicPartition};
 use serde_json::json;
 use strum::VariantArray as _;
 
 use super::findings::{Excuses, FENCED_IN_REVOCATION, FENCED_REJOIN};
-use super::group::{Group, Stop, required};
+use super::group::{Group, Response, Stop, required};
 use super::history::{Name, Partition, Partitions, Topic};
 use super::{CONVERGES, EXPIRY, MEMBER_STAYS, ONE_OWNER};
 use crate::assessment::situations;
@@ -91,7 +92,31 @@ impl Member {
     }
 }
 
+/// A heartbeat without a subscription.
+pub(super) fn heartbeat_of(name: Name, epoch: i32, owned: Option<&Partitions>) -> Heartbeat {
+    Heartbeat {
+        id: None,
+        member: name.in_requests(),
+        epoch: Epoch(epoch),
+        owned: owned.map(|all| all.iter().map(|partition| partition.name()).collect()),
+        instance: None,
+        topics: None,
+        rebalance_timeout_ms: None,
+        assignor: None,
+        version: None,
+    }
+}
+
 impl Group<'_> {
+    pub(super) fn send_heartbeat(&mut self, request: Heartbeat) -> Result<Response, Stop> {
+        self.request("heartbeat", Some(MEMBER_STAYS), Operation::Heartbeat(request))
+    }
+
+    fn send_leave(&mut self, name: Name) -> Result<Response, Stop> {
+        let request = Leave { id: None, member: name.in_requests(), epoch: Epoch(-1), instance: None };
+        self.request("leave", Some(MEMBER_STAYS), Operation::Leave(request))
+    }
+
     pub(super) fn join(&mut self, name: Name) -> Result<(), Stop> {
         self.member(name).client = Client::default();
         self.heartbeat(name, false)
@@ -107,25 +132,20 @@ impl Group<'_> {
         let (joins, lost, before) = (!member.has_joined(), member.client.lost, member.known.clone());
         let owned: Partitions = member.client.owned.keys().copied().collect();
         let is_full = joins || member.client.reported.is_none();
-        let mut request = json!({ "member": name, "epoch": member.client.epoch, "owned": null });
-        if is_full || member.client.reported.as_ref() != Some(&owned) {
-            request["owned"] = json!(owned);
-        }
+        let has_owned = is_full || member.client.reported.as_ref() != Some(&owned);
+        let mut request = heartbeat_of(name, member.client.epoch, has_owned.then_some(&owned));
+        request.rebalance_timeout_ms = is_full.then_some(REBALANCE_TIMEOUT_MS);
         if is_full || member.topics != before.topics {
-            request["topics"] = json!(member.topics);
-        }
-        if is_full {
-            request["rebalance_timeout_ms"] = json!(REBALANCE_TIMEOUT_MS);
-        }
-        if request.get("topics").is_none() {
-            let sent = (member.client.epoch, (!request["owned"].is_null()).then(|| owned.clone()));
+            request.topics = Some(member.topics.iter().map(|topic| topic.in_requests()).collect());
+        } else {
+            let sent = (member.client.epoch, has_owned.then(|| owned.clone()));
             member.client.sent.retain(|earlier| *earlier != sent);
             member.client.sent.push(sent);
         }
         member.known.is_member |= joins;
         (member.known.topics, member.known.owned) = (member.topics.clone(), owned.clone());
         self.assign()?;
-        let response = self.send("heartbeat", &request)?.ok_or(Stop::Over)?;
+        let response = self.send_heartbeat(request)?.ok_or(Stop::Over)?;
         if before.is_member {
             self.count_heartbeat(name, &before, joins, is_lost);
         }
@@ -168,10 +188,12 @@ impl Group<'_> {
     }
 
     pub(super) fn recognize(&mut self, name: Name, assigned: &BTreeSet<TopicPartition>) -> Partitions {
-        let known: Partitions = self.partitions.iter().copied().filter(|it| assigned.contains(&it.name())).collect();
-        let Some(other) = assigned.iter().find(|it| known.iter().all(|own| own.name() != **it)) else {
+        let find = |name: &TopicPartition| Partition::named(name).filter(|it| self.partitions.contains(it));
+        let known: Partitions = assigned.iter().filter_map(find).collect();
+        if known.len() == assigned.len() {
             return known;
-        };
+        }
+        let other = assigned.iter().find(|it| find(it).is_none()).expect("one is unknown");
         let has_pattern = self.live.is_some_and(|live| live.sends_pattern);
         let advice = if has_pattern { " (--max-version ConsumerGroupHeartbeat=0 sends no pattern)" } else { "" };
         self.breach(
@@ -188,7 +210,7 @@ impl Group<'_> {
         self.known_breach(MEMBER_STAYS, "a member cannot join again", Some(FENCED_REJOIN), message);
         self.member(name).known.is_member = false;
         self.assign()?;
-        self.send("leave", &json!({ "member": name, "epoch": -1 }))?.ok_or(Stop::Over)?.ok();
+        self.send_leave(name)?.ok_or(Stop::Over)?.ok();
         self.join(name)
     }
 
@@ -240,7 +262,7 @@ impl Group<'_> {
         // A coordinator may compute the next assignment while it removes the member.
         let was_member = std::mem::take(&mut self.member(name).known.is_member);
         self.assign()?;
-        match self.send("leave", &json!({ "member": name, "epoch": -1 }))? {
+        match self.send_leave(name)? {
             None => self.member(name).known.is_member = was_member,
             Some(Err(error)) if was_member => {
                 self.breach(

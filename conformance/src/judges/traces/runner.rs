@@ -16,7 +16,7 @@ use crate::protocols::panics::watch;
 use crate::replay::result::{Run, TraceResult};
 use crate::replay::verdict::{Replay, Verdict};
 use crate::subjects::{Instance, Instances, Subject};
-use crate::sync::lock;
+use crate::targets::sync::lock;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Fault, FaultKind};
 

@@ -3,9 +3,9 @@
 //! A crash, timeout or invalid response becomes a [`Fault`] with a message for the driver's author. The driver is then
 //! killed, and the runner starts a new one for the next trace.
 
-pub(crate) mod journal;
-pub(crate) mod lines;
-pub(crate) mod process;
+pub mod journal;
+pub mod lines;
+pub mod process;
 
 use std::fmt::Display;
 use std::process::Stdio;
@@ -23,11 +23,11 @@ use fencepost_fixtures::trace::Vocabulary;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::targets::driver::journal::Journal;
-use crate::targets::driver::lines::{AnswerLine, Command, Doing, HelloLine, MessageLine, Ok as OkAnswer};
-use crate::targets::driver::process::{NoLine, Process};
-use crate::targets::implementation::{Implementation, ProtocolTarget};
-use crate::targets::{
+use crate::driver::journal::Journal;
+use crate::driver::lines::{AnswerLine, Command, Doing, HelloLine, MessageLine, Ok as OkAnswer};
+use crate::driver::process::{NoLine, Process};
+use crate::implementation::{Implementation, ProtocolTarget};
+use crate::{
     Action, Answered, Decision, Delivery, Fault, FaultKind, FreeText, Hello, Input, PROTOCOL_VERSION, Place, Prepared,
     Question, Ready, Reply, Reset, Settings, Target,
 };
@@ -44,7 +44,7 @@ const SEE_STANDARD_ERROR: &str = "the driver's exception is on the standard erro
 
 /// A driver's command line and time limits. No error quotes the command line, because it may contain secrets.
 #[derive(Clone, Debug)]
-pub(crate) struct DriverCommand {
+pub struct DriverCommand {
     program: String,
     arguments: Vec<String>,
     start_limit: Duration,
@@ -56,7 +56,7 @@ pub(crate) struct DriverCommand {
 impl DriverCommand {
     /// Splits `command` into words with shell quoting, but expands nothing. Fails if it is empty or has an unclosed
     /// quote.
-    pub(crate) fn parse(
+    pub fn parse(
         command: &str,
         start_limit: Duration,
         step_limit: Duration,
@@ -68,14 +68,14 @@ impl DriverCommand {
         Ok(Self { program, arguments: words.collect(), start_limit, step_limit, cancelled, journal: Arc::new(journal) })
     }
 
-    pub(crate) fn journal(&self) -> &Journal {
+    pub fn journal(&self) -> &Journal {
         &self.journal
     }
 }
 
 /// A running driver process.
 #[derive(Debug)]
-pub(crate) struct Driver {
+pub struct Driver {
     command: DriverCommand,
     process: Process,
     hello: Hello,
@@ -93,7 +93,7 @@ impl Drop for Driver {
 
 impl Driver {
     /// Starts the driver, sends `hello`, and checks its protocol version.
-    pub(crate) fn start(command: DriverCommand) -> Result<Self, Fault> {
+    pub fn start(command: DriverCommand) -> Result<Self, Fault> {
         let mut program = std::process::Command::new(&command.program);
         program.args(&command.arguments);
         let process = Process::spawn(program, Stdio::piped(), Arc::clone(&command.cancelled));
@@ -204,14 +204,14 @@ impl Driver {
 }
 
 /// The fault of a command line that could not be run. It quotes no part of that line.
-pub(crate) fn not_started(noun: &str, error: &std::io::Error) -> Fault {
+pub fn not_started(noun: &str, error: &std::io::Error) -> Fault {
     let interrupted = error.kind() == std::io::ErrorKind::Interrupted;
     let kind = if interrupted { FaultKind::Interrupted } else { FaultKind::NotStarted };
     let advice = "its first word must be a program, because no shell runs it";
     Fault::new(kind, format!("the {noun}'s command could not be started: {error}; {advice}"))
 }
 
-pub(crate) fn cut(line: &str, shown: usize) -> String {
+pub fn cut(line: &str, shown: usize) -> String {
     if line.chars().count() <= shown { line.to_owned() } else { line.chars().take(shown).collect::<String>() + "..." }
 }
 

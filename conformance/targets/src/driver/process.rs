@@ -22,7 +22,7 @@ use nix::fcntl::{FcntlArg, OFlag, fcntl};
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use process_wrap::std::{ChildWrapper, CommandWrap, ProcessGroup};
 
-use crate::targets::FreeText;
+use crate::FreeText;
 
 /// The longest line that a child may write, in bytes. This is about 1,000 times the longest response in the built-in
 /// traces.
@@ -30,13 +30,13 @@ const LINE_LIMIT: usize = 4 << 20;
 /// The number of bytes kept from the end of standard error.
 const STANDARD_ERROR_LIMIT: usize = 4 << 10;
 /// The interval at which a wait checks for cancellation.
-pub(crate) const CANCEL_INTERVAL: Duration = Duration::from_millis(20);
+pub const CANCEL_INTERVAL: Duration = Duration::from_millis(20);
 /// The time that a child gets to exit after it closes its output or receives `bye`.
 const END_LIMIT: Duration = Duration::from_secs(2);
 
 /// A running child process, which is killed on drop.
 #[derive(Debug)]
-pub(crate) struct Process {
+pub struct Process {
     child: Box<dyn ChildWrapper>,
     input: Option<ChildStdin>,
     /// The bytes that the input pipe has not taken yet.
@@ -52,7 +52,7 @@ pub(crate) struct Process {
 
 /// The reason that [`Process::read`] returned no line.
 #[derive(Debug)]
-pub(crate) enum NoLine {
+pub enum NoLine {
     /// The deadline passed.
     TimedOut,
     /// The child closed its standard output. Contains its exit status if it has exited.
@@ -67,7 +67,7 @@ pub(crate) enum NoLine {
 
 impl Process {
     /// Starts the command. [`Self::read`] needs [`Stdio::piped`] as `stdout`. Setting `cancelled` ends any wait early.
-    pub(crate) fn spawn(mut command: Command, stdout: Stdio, cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
+    pub fn spawn(mut command: Command, stdout: Stdio, cancelled: Arc<AtomicBool>) -> std::io::Result<Self> {
         let exit_guard = ExitGuard::acquire();
         if cancelled.load(Ordering::SeqCst) {
             return Err(ErrorKind::Interrupted.into());
@@ -103,7 +103,7 @@ impl Process {
     }
 
     /// Sends a line to the child's standard input. Never blocks: what the pipe cannot take waits for a later call.
-    pub(crate) fn write(&mut self, line: &str) {
+    pub fn write(&mut self, line: &str) {
         self.unwritten.extend_from_slice(line.as_bytes());
         self.unwritten.push(b'\n');
         self.flush();
@@ -120,7 +120,7 @@ impl Process {
     }
 
     /// Waits at most `limit` for the next line of the child's standard output.
-    pub(crate) fn read(&mut self, limit: Duration) -> Result<String, NoLine> {
+    pub fn read(&mut self, limit: Duration) -> Result<String, NoLine> {
         let deadline = Instant::now() + limit;
         while !self.cancelled.load(Ordering::Relaxed) {
             self.flush();
@@ -148,7 +148,7 @@ impl Process {
     }
 
     /// Returns at most `limit` bytes of what the child has printed, without waiting.
-    pub(crate) fn printed(&mut self, limit: u64) -> Vec<u8> {
+    pub fn printed(&mut self, limit: u64) -> Vec<u8> {
         self.flush();
         let mut bytes = Vec::new();
         // An empty pipe gives `WouldBlock`, and `bytes` keeps what came before.
@@ -157,7 +157,7 @@ impl Process {
     }
 
     /// Closes the child's input and waits for it to exit. Returns `None` after two seconds, or if the run is cancelled.
-    pub(crate) fn end(&mut self) -> Option<ExitStatus> {
+    pub fn end(&mut self) -> Option<ExitStatus> {
         self.input = None;
         let deadline = Instant::now() + END_LIMIT;
         while Instant::now() < deadline && !self.cancelled.load(Ordering::Relaxed) {
@@ -170,18 +170,18 @@ impl Process {
     }
 
     /// Returns `None` while the child is running.
-    pub(crate) fn exit_status(&mut self) -> Option<ExitStatus> {
+    pub fn exit_status(&mut self) -> Option<ExitStatus> {
         self.child.try_wait().ok().flatten()
     }
 
     /// True if a process of the child's group is still running.
-    pub(crate) fn has_descendants(&self) -> bool {
+    pub fn has_descendants(&self) -> bool {
         // SIGWINCH, which a process ignores by default.
         self.child.signal(28).is_ok()
     }
 
     /// Kills the child and its process group, and returns the end of its standard error.
-    pub(crate) fn kill(&mut self) -> FreeText {
+    pub fn kill(&mut self) -> FreeText {
         self.stop();
         // Let the reader drain the pipe, but only briefly: a grandchild may keep it open.
         let _ = self.standard_error_ended.recv_timeout(Duration::from_millis(200));

@@ -20,12 +20,14 @@ struct Passage {
 }
 
 impl FreeText {
-    pub(crate) fn new(heading: &'static str, text: impl Into<String>) -> Self {
+    #[doc(hidden)]
+    pub fn new(heading: &'static str, text: impl Into<String>) -> Self {
         let text = text.into();
         Self(if text.is_empty() { Vec::new() } else { vec![Passage { heading, text }] })
     }
 
-    pub(crate) fn followed_by(mut self, other: Self) -> Self {
+    #[doc(hidden)]
+    pub fn followed_by(mut self, other: Self) -> Self {
         self.0.extend(other.0);
         self
     }

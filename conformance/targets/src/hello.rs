@@ -62,14 +62,16 @@ pub enum CommitRule {
 
 impl CommitRule {
     #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-    pub(crate) fn is_default(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_default(&self) -> bool {
         *self == Self::Isr
     }
 }
 
 impl Hello {
     /// The target's name and version for reports, as in `Apache Kafka 4.4.0`.
-    pub(crate) fn title(&self) -> String {
+    #[doc(hidden)]
+    pub fn title(&self) -> String {
         format!("{} {}", self.name, self.version).trim().to_owned()
     }
 
@@ -91,16 +93,19 @@ impl Hello {
         }
     }
 
-    pub(crate) fn has_own_cleaner(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_own_cleaner(&self) -> bool {
         self.unseen.contains(&Unseen::Cleaner)
     }
 
     /// Lets the target's log be judged by what a client can see.
-    pub(crate) fn assume_own_cleaner(&mut self) {
+    #[doc(hidden)]
+    pub fn assume_own_cleaner(&mut self) {
         self.unseen.insert(Unseen::Cleaner);
     }
 
-    pub(crate) fn with(&self, feature: Feature) -> Self {
+    #[doc(hidden)]
+    pub fn with(&self, feature: Feature) -> Self {
         Self { features: self.features.iter().copied().chain([feature]).collect(), ..self.clone() }
     }
 }

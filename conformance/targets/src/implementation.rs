@@ -9,7 +9,8 @@ use super::{Fault, Hello, Target};
 
 /// An implementation's target for one protocol, or `None` if it lacks the protocol. The box lets an implementation make a
 /// new target on each call.
-pub(crate) type ProtocolTarget<'a, V> = Option<Box<dyn Target<V> + 'a>>;
+#[doc(hidden)]
+pub type ProtocolTarget<'a, V> = Option<Box<dyn Target<V> + 'a>>;
 
 /// An implementation of one or more protocols, with one target per protocol.
 pub trait Implementation: Send {

@@ -5,27 +5,27 @@ use std::time::Duration;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Abilities {
     /// Its name in sentences about its errors.
-    pub(crate) kind: TargetKind,
+    pub kind: TargetKind,
     /// True if the replayer calls the subject's code. The subject then describes itself in `hello`, and takes steps that
     /// no client can send. Otherwise its `hello` is ours, and only its responses show what it has.
-    pub(crate) is_driven: bool,
+    pub is_driven: bool,
     /// False if it runs only the brokers' steps of a consumer's trace. No variant changes those.
-    pub(crate) runs_consumer: bool,
+    pub runs_consumer: bool,
     /// True if it runs all of a design: its changed rules and all its mutants. Any other runs only the closest variant.
-    pub(crate) changes_rules: bool,
+    pub changes_rules: bool,
 }
 
 impl Abilities {
-    pub(crate) const DRIVER: Self =
+    pub const DRIVER: Self =
         Self { kind: TargetKind::Driver, is_driven: true, runs_consumer: true, changes_rules: false };
     /// An unmodified consumer under `serve`.
-    pub(crate) const CLIENT: Self = Self { kind: TargetKind::Client, is_driven: false, ..Self::DRIVER };
+    pub const CLIENT: Self = Self { kind: TargetKind::Client, is_driven: false, ..Self::DRIVER };
 }
 
 /// What a crash or a time-out is attributed to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum TargetKind {
+pub enum TargetKind {
     Driver,
     Broker,
     Client,
@@ -35,7 +35,7 @@ pub(crate) enum TargetKind {
 #[derive(Clone, Copy)]
 pub struct Live {
     /// How long a group may take to converge.
-    pub(crate) patience: Duration,
+    pub patience: Duration,
     /// True if each subscription is sent with an empty pattern.
-    pub(crate) sends_pattern: bool,
+    pub sends_pattern: bool,
 }

@@ -1,24 +1,36 @@
 //! The [`Target`] trait, through which the replayer reaches every implementation.
 //!
 //! A target is the reference, a Rust type, a driver process or a broker's address. It never sees an expected response.
+//!
+//! This is a crate of its own so that it is optimised: a run spends about half its time on a driver's lines. Use it through
+//! `fencepost_conformance::target`, which has its public API.
+
+#![allow(
+    missing_docs,
+    clippy::missing_panics_doc,
+    clippy::must_use_candidate,
+    clippy::return_self_not_must_use,
+    reason = "most exported items serve only the replayer; the modules of the public API require their comments again"
+)]
 
 mod abilities;
 #[warn(missing_docs)]
 mod calls;
-pub(crate) mod driver;
+pub mod driver;
 #[warn(missing_docs)]
 mod fault;
 mod free_text;
 #[warn(missing_docs)]
 mod hello;
 #[warn(missing_docs)]
-pub(crate) mod implementation;
+pub mod implementation;
 #[warn(missing_docs)]
 mod place;
+pub mod sync;
 
 use fencepost_fixtures::trace::Vocabulary;
 
-pub(crate) use abilities::{Abilities, Live, TargetKind};
+pub use abilities::{Abilities, Live, TargetKind};
 pub use calls::{Action, Answered, Decision, Delivery, Input, Prepared, Question, Ready, Reply, Reset, Settings};
 pub use fault::{Fault, FaultKind};
 pub use free_text::FreeText;

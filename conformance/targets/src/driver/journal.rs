@@ -9,10 +9,10 @@ use std::sync::{Mutex, OnceLock};
 use serde_json::Value;
 
 use crate::sync::lock;
-use crate::targets::{Fault, FreeText};
+use crate::{Fault, FreeText};
 
 /// The first line of every conversation, and so of every transcript.
-pub(crate) const HELLO: &str = r#"{"cmd":"hello","protocol_version":0}"#;
+pub const HELLO: &str = r#"{"cmd":"hello","protocol_version":0}"#;
 
 /// The most exceptions that a run shows.
 const EXCEPTIONS_SHOWN: usize = 10;
@@ -29,7 +29,7 @@ pub struct Journal {
 
 impl Journal {
     /// Writes all commands to `file` as one conversation, which a single process can read.
-    pub(crate) fn with_transcript(mut file: File) -> io::Result<Self> {
+    pub fn with_transcript(mut file: File) -> io::Result<Self> {
         writeln!(file, "{HELLO}")?;
         Ok(Self { transcript: Some(Mutex::new(file)), ..Self::default() })
     }
@@ -60,7 +60,7 @@ impl Journal {
     }
 
     /// The first different exceptions.
-    pub(crate) fn exceptions(&self) -> Vec<FreeText> {
+    pub fn exceptions(&self) -> Vec<FreeText> {
         lock(&self.exceptions).clone()
     }
 
@@ -70,7 +70,7 @@ impl Journal {
     }
 
     /// The reason why the driver's results cannot be trusted.
-    pub(crate) fn fault(&self) -> Option<Fault> {
+    pub fn fault(&self) -> Option<Fault> {
         self.fault.get().cloned()
     }
 }

@@ -24,12 +24,14 @@ impl Fault {
     }
 
     /// The fault of a driver that has skipped an operation without which nothing can be judged.
-    pub(crate) fn skipped_required(operation: &str, reason: &str) -> Self {
+    #[doc(hidden)]
+    pub fn skipped_required(operation: &str, reason: &str) -> Self {
         Self::broken(format!("the driver skipped `{operation}`, which is required: {reason}"))
     }
 
     /// The same fault, with the seed of the random operations that caused it.
-    pub(crate) fn with_seed(&self, seed: u64) -> Self {
+    #[doc(hidden)]
+    pub fn with_seed(&self, seed: u64) -> Self {
         Self { message: format!("{} (seed {seed})", self.message), ..self.clone() }
     }
 

@@ -12,13 +12,13 @@ use fencepost_fixtures::trace::Vocabulary;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::targets::{Hello, Place, Unseen};
+use crate::{Hello, Place, Unseen};
 
 /// A command from the replayer to a driver.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(tag = "cmd", rename_all = "snake_case", bound = "")]
 #[schemars(bound = "", rename = "Command_{V}")]
-pub(crate) enum Command<'a, V: Vocabulary> {
+pub enum Command<'a, V: Vocabulary> {
     /// Requests the driver's name and capabilities. It is sent once, as the first command.
     Hello {
         /// The replayer's version of the driver protocol.
@@ -77,7 +77,7 @@ pub(crate) enum Command<'a, V: Vocabulary> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(bound = "")]
 #[schemars(bound = "", rename = "Delivery_{V}")]
-pub(crate) struct MessageLine<'a, V: Vocabulary> {
+pub struct MessageLine<'a, V: Vocabulary> {
     /// The message's sender.
     pub from: &'a BrokerName,
     /// The driver's name for the message, from `sends`. Absent if the driver did not run the sender's step, and for the
@@ -95,7 +95,7 @@ pub(crate) struct MessageLine<'a, V: Vocabulary> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(untagged, bound = "")]
 #[schemars(bound = "", rename = "Doing_{V}")]
-pub(crate) enum Doing<'a, V: Vocabulary> {
+pub enum Doing<'a, V: Vocabulary> {
     /// The operation of a step or a refusal.
     Operation(&'a V::Operation),
     /// A setup operation.
@@ -105,7 +105,7 @@ pub(crate) enum Doing<'a, V: Vocabulary> {
 /// A driver's response to `hello`.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct HelloLine {
+pub struct HelloLine {
     /// The driver's name and capabilities.
     pub hello: Hello,
 }
@@ -114,7 +114,7 @@ pub(crate) struct HelloLine {
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Answer_{V}")]
-pub(crate) struct AnswerLine<V: Vocabulary> {
+pub struct AnswerLine<V: Vocabulary> {
     /// The command's `trace`, repeated.
     pub trace: String,
     /// The command's `at`, repeated. Absent in the response to `reset`.
@@ -144,7 +144,7 @@ pub(crate) struct AnswerLine<V: Vocabulary> {
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound = "")]
 #[schemars(bound = "", rename = "Ok_{V}")]
-pub(crate) struct Ok<V: Vocabulary> {
+pub struct Ok<V: Vocabulary> {
     /// The operation's immediate response, if it has one.
     #[serde(default)]
     pub answer: Option<V::Answer>,
