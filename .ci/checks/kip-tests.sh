@@ -36,5 +36,5 @@ drivers KIP-320 KIP-320 drivers/python/two_replicas.py 's/if message\["epoch"\] 
 drivers KIP-534 KAFKA-8522 tests/data/own_log.py 's/"immortal" in TRAITS/True/'
 drivers KIP-1251 KIP-1251 drivers/python/coordinator.py 's/<= member.epoch:/== member.epoch:/'
 
-expect 0 "KIP-320 is kept" serve KIP-320.d -- python3 "$conformance/clients/wrong/flaws.py" Reader truncation
-expect 1 "KIP-320 is broken" serve KIP-320.d -- python3 "$conformance/clients/wrong/flaws.py" NeverValidates truncation
+expect 0 "bug of KIP-320 is absent" serve KIP-320.d -- python3 "$conformance/clients/wrong/flaws.py" Reader truncation
+expect 1 "bug of KIP-320 is present" serve KIP-320.d -- python3 "$conformance/clients/wrong/flaws.py" NeverValidates truncation

@@ -43,8 +43,8 @@ run_case() {
   quota) "$with_broker" "kafka-$newest" -- bash "$script" --with-quota ;;
   promises) "$with_broker" "kafka-$newest" group.consumer.assignors=uniform -- bash "$script" --promises ;;
   test)
-    "$with_broker" kafka-4.1.2 -- bash "$script" --test 4.1.2 'Found KAFKA-19233' 'KIP-1251 is broken'
-    "$with_broker" "kafka-$newest" -- bash "$script" --test "$newest" 'Found zombie-commit' 'KIP-1251 is kept'
+    "$with_broker" kafka-4.1.2 -- bash "$script" --test 4.1.2 'Found KAFKA-19233' 'bug of KIP-1251 is present'
+    "$with_broker" "kafka-$newest" -- bash "$script" --test "$newest" 'Found zombie-commit' 'bug of KIP-1251 is absent'
     ;;
   old-transactions) "$with_broker" "kafka-$newest" transaction.version=0 -- bash "$script" --replay "$newest" ;;
   names)

@@ -1,6 +1,6 @@
-# The bugs of a coordinator, a replica or a log that break no promise of `test`, each with the reason (model-labelled).
-# Every other such bug that the reference can have must break one. No history has tiered storage, a controller's requests,
-# a replicated log with gaps or a classic group, and `serve` judges a consumer.
+# The bugs that break no promise of `test`, or for a consumer none of `serve`, each with the reason (model-labelled).
+# Every other bug that the reference can have must break one. No history has tiered storage, a controller's requests,
+# a replicated log with gaps or a classic group.
 
 # A coordinator
 KAFKA-20601: It needs a static member and a full group.
@@ -20,6 +20,7 @@ proposal-dropped: It needs a leader's own proposal of an ISR.
 proposal-taken-back: It needs a leader's own proposal of an ISR.
 resent-proposal: It needs a leader's own proposal of an ISR.
 KAFKA-15583: It needs min.insync.replicas above 1, which a design without an ISR lacks.
+KAFKA-15510: An empty response has just shown that the logs agree. They can diverge only in a later leader epoch, whose metadata restores the last fetched epoch.
 KAFKA-15608: It needs a move between log directories.
 stale-future-replica: It needs a move between log directories.
 KIP-207: It needs a consumer's request for the latest offset, and a driver shows only a high watermark.
@@ -34,10 +35,3 @@ truncated-marker: It needs a truncation during a cleaning round, and a history's
 KAFKA-8335: It only wastes disk space, which no client sees.
 KAFKA-8764: It only keeps the cleaner busy, which no client sees.
 KAFKA-9826: It only keeps the cleaner busy, which no client sees.
-
-# A driver might show these, so they are gaps in the histories.
-KAFKA-7786: The histories of 40 seeds break no promise with it.
-KAFKA-14704: The histories of 40 seeds break no promise with it.
-KAFKA-15510: The histories of 40 seeds break no promise with it.
-KAFKA-5490: The histories of 40 seeds break no promise with it.
-epoch-of-an-emptied-marker: The histories of 40 seeds break no promise with it.

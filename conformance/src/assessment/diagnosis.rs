@@ -147,11 +147,12 @@ impl KipResult {
     }
 
     pub(crate) fn sentence(&self) -> String {
+        let name = self.name;
         let result = match self.weight {
-            Weight::Kept => "kept",
-            Weight::Broken => "broken",
-            Weight::Doubt => "not tested conclusively",
-            Weight::Nothing => "not tested",
+            Weight::Kept => format!("The bug of {name} is {}", Presence::Absent),
+            Weight::Broken => format!("The bug of {name} is {}", Presence::Present),
+            Weight::Doubt => format!("{name} is not tested conclusively"),
+            Weight::Nothing => format!("{name} is not tested"),
         };
         let caveat = match self.untested.split_last() {
             _ if self.weight == Weight::Kept && self.lacks_judges => {
@@ -163,7 +164,7 @@ impl KipResult {
             }
             None => String::new(),
         };
-        format!("{} is {result}: {}.{caveat}", self.name, self.reason)
+        format!("{result}: {}.{caveat}", self.reason)
     }
 }
 

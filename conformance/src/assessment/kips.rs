@@ -101,11 +101,11 @@ fn of_bugs(name: &str, bugs: &[BugResult]) -> Option<Evidence> {
     };
     let worst = bugs.iter().min_by_key(|bug| weigh(bug))?;
     let alike = bugs.iter().filter(|bug| bug.result == worst.result);
-    let names = alike.map(|bug| format!("{} is {}", if bug.name == name { "its bug" } else { bug.name }, bug.result));
-    let reason = if worst.result == Presence::Undecided {
-        worst.reason.clone()
-    } else {
-        names.collect::<Vec<_>>().join(", and ")
+    let names = alike.map(|bug| if bug.name == name { "it" } else { bug.name }).collect::<Vec<_>>().join(" and ");
+    let reason = match worst.result {
+        Presence::Undecided => worst.reason.clone(),
+        Presence::Present => format!("the traces show {names}"),
+        Presence::Absent => format!("the traces rule {names} out"),
     };
     Some((weigh(worst).1, reason))
 }

@@ -67,7 +67,7 @@ pub const SCOPES: [Scope; 3] = [
             it::RESTARTED,
             it::POWER_LOSS,
         ],
-        not_judged: "compaction, a log start above 0, a leader's own changes of the ISR, an old high watermark that a \
+        not_judged: "a minimum ISR above 1, compaction, a log start above 0, a leader's own changes of the ISR, an old high watermark that a \
                      crash restores after an unclean election, responses to producers, and a crash in the middle of an \
                      operation",
     },

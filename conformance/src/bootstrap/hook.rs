@@ -10,8 +10,8 @@ use kafka_protocol::messages::BrokerId;
 
 use super::client::error::{Error, Result};
 use super::partition::Partition;
-use crate::targets::sync::lock;
 use crate::targets::driver::process::{CANCEL_INTERVAL, Process};
+use crate::targets::sync::lock;
 
 pub(super) struct Hook {
     flag: &'static str,

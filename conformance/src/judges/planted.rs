@@ -1,29 +1,35 @@
 //! Judges the reference with a planted bug by the promises alone, for the workspace's tests.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, OnceLock};
 
-use fencepost_fixtures::{Protocol, corpus};
+use fencepost_fixtures::{Design, Protocol, corpus};
 
 use super::campaign::{Entrant, Tournament};
 use super::{Excuses, Mode, Venue};
 use crate::replay::bugs::records_a_bug;
 use crate::replay::document::replay_document;
-use crate::replay::planted::PlantedBug;
 use crate::saving::Output;
 use crate::subjects::{BuiltIn, Instances, Subject as _};
 use crate::targets::Settings;
 
-/// The first promise that the bug breaks in a log's built-in traces, or in the histories of `count` seeds. The history is
+/// The first promise that the design breaks in these built-in traces of a log, or in the histories of `count` seeds. The history is
 /// saved in `folder`.
-pub fn first_broken_promise(bug: &PlantedBug, protocol: Protocol, count: u64, folder: &Path) -> Option<&'static str> {
+pub fn first_broken_promise(
+    design: &Design,
+    traces: &BTreeSet<String>,
+    protocol: Protocol,
+    count: u64,
+    folder: &Path,
+) -> Option<&'static str> {
     let mut reference = BuiltIn.start().expect("the reference starts");
     reference.hello.assume_own_cleaner();
     let hello = &reference.hello;
-    let settings = Settings::of(&bug.design);
+    let settings = Settings::of(design);
     if protocol == Protocol::Compaction {
-        for trace in bug.traces.iter().filter_map(|id| corpus::find(id)).filter(|trace| !records_a_bug(trace)) {
+        for trace in traces.iter().filter_map(|id| corpus::find(id)).filter(|trace| !records_a_bug(trace)) {
             let verdict = replay_document(&trace, hello, reference.target.as_mut(), settings).verdict;
             if let Some(promise) = verdict.promises().next() {
                 return Some(promise.name());

@@ -9,8 +9,8 @@ use super::{End, History, Judge, Observed};
 use crate::assessment::promises::BugTest;
 use crate::replay::harms::Harms;
 use crate::subjects::Instances;
-use crate::targets::sync::lock;
 use crate::targets::implementation::Implementation;
+use crate::targets::sync::lock;
 use crate::targets::{Fault, FaultKind, Hello, Live, Settings};
 
 /// After one stall, a group gets this many times the longest time in which the broker has converged.

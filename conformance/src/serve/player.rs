@@ -10,8 +10,8 @@ use super::phase::{Phase, Start};
 use super::script::Script;
 use crate::replay::verdict::PastStep;
 // A poisoned lock means that the play has panicked, and its result is then discarded.
-pub(super) use crate::targets::sync::lock;
 use crate::targets::Fault;
+pub(super) use crate::targets::sync::lock;
 
 /// A consuming application.
 pub(super) trait Application {

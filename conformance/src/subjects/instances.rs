@@ -3,8 +3,8 @@
 use std::sync::Mutex;
 
 use super::{Instance, Subject};
-use crate::targets::sync::lock;
 use crate::targets::Fault;
+use crate::targets::sync::lock;
 
 /// An instance that has crashed or hung is not put back, so it costs only its own test.
 pub(crate) struct Instances<'a> {

@@ -398,7 +398,7 @@ fn a_name_tests_the_leader_epochs_of_a_broker() {
         // The mock has no lookup by time and no OFFSET_OUT_OF_RANGE, which fails other traces without a diagnosis.
         assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), 1), &format!("KIP-279 is {result}"));
         // With several mistakes at once, it does not respond as a leader that lacks only KIP-320.
-        let (exit, line) = if ignores_epochs { (2, "KIP-320 is undecided") } else { (1, "KIP-320 is kept") };
+        let (exit, line) = if ignores_epochs { (2, "KIP-320 is undecided") } else { (1, "bug of KIP-320 is absent") };
         let report = test.replay(&format!("KIP-320 {MOVE_LEADER}"), exit);
         assert_contains(&report, line);
         assert_contains(&report, "KAFKA-7747 was not tested");

@@ -27,9 +27,9 @@ fn outcomes_alone_decide_a_named_bug() {
     let unchecked = EXAMPLE.replace(CHECK, "if False:");
     let before_kip_101 = unchecked.replace("follower.apply(record)", to_high_watermark);
     for (name, wrong) in [("KIP-101", before_kip_101), ("KIP-279", EXAMPLE.replace(TRUNCATION, "self.truncate(end)"))] {
-        assert_contains(&replay_on_example(name, EXAMPLE, &wrong, 1), &format!("{name} is broken"));
+        assert_contains(&replay_on_example(name, EXAMPLE, &wrong, 1), &format!("bug of {name} is present"));
     }
-    assert_contains(&replay_on_example("KIP-279", TRUNCATION, TRUNCATION, 0), "KIP-279 is kept");
+    assert_contains(&replay_on_example("KIP-279", TRUNCATION, TRUNCATION, 0), "bug of KIP-279 is absent");
     assert_contains(&replay_on_example("KIP-101", TRUNCATION, TRUNCATION, 2), "no replica restarted");
 }
 

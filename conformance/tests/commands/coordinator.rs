@@ -44,10 +44,10 @@ fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
 #[test]
 fn an_allowed_promise_passes_and_still_breaks_its_kip() {
     let sandbox = with_edit("<= member.epoch:", "== member.epoch:");
-    assert_contains(&sandbox.run(&format!("{TEST} {RIGHT} --count 3"), 0), "KIP-1251 is kept");
+    assert_contains(&sandbox.run(&format!("{TEST} {RIGHT} --count 3"), 0), "bug of KIP-1251 is absent");
     assert_contains(
         &sandbox.run(&format!("{TEST} {EDITED} --count 3 --allow owner-accepted"), 0),
-        "KIP-1251 is broken",
+        "bug of KIP-1251 is present",
     );
 }
 
@@ -147,7 +147,7 @@ fn a_comparison_keeps_a_kip_only_if_a_sequence_needs_it() {
     let strict = "kafka-4.4+commit-refuses-older-epoch";
     assert_contains(&fuzz(strict, 0, 0), "KIP-1251 is not tested");
     assert_contains(&fuzz(strict, 197, 1), "KIP-1251 is not tested");
-    assert_contains(&fuzz("kafka-4.4", 197, 0), "KIP-1251 is kept");
+    assert_contains(&fuzz("kafka-4.4", 197, 0), "bug of KIP-1251 is absent");
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn a_comparison_breaks_kip_534_if_a_tombstone_goes_early() {
         &json!({ "kinds": ["wire"], "features": [], "unseen": ["cleaner"] }),
     );
     let report = Sandbox::new().run(&format!("fencepost-conformance fuzz --protocol compaction {target}"), 1);
-    assert_contains(&report, "KIP-534 is broken");
+    assert_contains(&report, "bug of KIP-534 is present");
 }
 
 fn is_blamed_for_kip_1251(mutant: &str) -> bool {

@@ -2,10 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_conformance::target::Settings;
+use fencepost_conformance::testing::assessment::Requirements;
 use fencepost_conformance::testing::judges::first_broken_promise;
-use fencepost_conformance::testing::{PlantedBug, planted_bugs};
+use fencepost_conformance::testing::serve::{
+    DEFAULT_TRACES, FIXED_VARIANT, Script, judge, select_batch_by_batch, simulate,
+};
+use fencepost_conformance::testing::{PlantedBug, consumer, planted_bugs};
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::{Document, Protocol, corpus, yaml};
+use fencepost_fixtures::{Design, Document, Protocol, corpus, yaml};
 use serde_json::Value;
 
 use crate::sandbox::{Sandbox, assert_contains};
@@ -13,11 +18,13 @@ use crate::test_command::{COORDINATOR, LOG, REPLICAS, RIGHT, TEST, WRONG, assert
 
 const REFUSES_OLDER_EPOCHS: (&str, &str) = ("<= member.epoch:", "== member.epoch:");
 const FORMER_HEADER: &str = "# fencepost-conformance test FILE --target COMMAND (or --bootstrap ADDRESS)\n";
-/// The models whose steps no history has. `serve` judges a consumer.
-const OTHER_MODELS: [&str; 5] = ["tiering", "controller", "gaps", "classic", "consumer"];
+/// The models whose steps no history has.
+const OTHER_MODELS: [&str; 4] = ["tiering", "controller", "gaps", "classic"];
 /// The bugs of the five KIPs, and the one that shows whether a follower checks the epoch of a response.
-const ALWAYS_JUDGED: [&str; 7] =
-    ["KAFKA-1211", "KAFKA-6361", "KIP-320", "KAFKA-4545", "KAFKA-8522", "KIP-1251", "KAFKA-18991"];
+const ALWAYS_JUDGED: [&str; 8] =
+    ["KAFKA-1211", "KAFKA-6361", "KIP-320", "KAFKA-7747", "KAFKA-4545", "KAFKA-8522", "KIP-1251", "KAFKA-18991"];
+/// The bugs in code that the fixed variant never runs, each with the rule and the value that make it run.
+const OLDER_DESIGNS: [(&str, &str, &str); 1] = [("KAFKA-7786", "truncation", "kip279")];
 
 #[test]
 fn a_step_that_cannot_run_is_an_error_with_its_line_unless_an_earlier_release_has_saved_it() {
@@ -150,12 +157,35 @@ fn reasons() -> BTreeMap<String, String> {
     yaml::from_str(&std::fs::read_to_string("bugs/unjudged.yaml").unwrap()).unwrap()
 }
 
+/// True if a default play of `serve` harms the application of a consumer with this design.
+fn harms_an_application(design: &Design) -> bool {
+    let rules = consumer::rules_of(Settings::of(design)).unwrap();
+    let defaults = DEFAULT_TRACES.map(str::to_owned);
+    let traces = select_batch_by_batch(&defaults, true, None, &mut Requirements::default()).unwrap();
+    traces.iter().any(|trace| {
+        let script = Script::of(&trace.document).unwrap();
+        judge(&script, &simulate(&script, rules), FIXED_VARIANT, None).verdict.failure().is_some()
+    })
+}
+
+fn breaks_a_promise(bug: &PlantedBug, design: &Design) -> bool {
+    let protocol = Protocol::ALL.into_iter().find(|protocol| protocol.name() == bug.model).unwrap();
+    if protocol == Protocol::Consumer {
+        return harms_an_application(design);
+    }
+    first_broken_promise(design, &bug.traces, protocol, 40, tempfile::tempdir().unwrap().path()).is_some()
+}
+
 fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
-    let folder = tempfile::tempdir().unwrap();
     let mut passing = Vec::new();
-    for bug in planted_bugs().into_iter().filter(|bug| !OTHER_MODELS.contains(&bug.model) && is_selected(bug)) {
-        let protocol = Protocol::ALL.into_iter().find(|protocol| protocol.name() == bug.model).unwrap();
-        if first_broken_promise(&bug, protocol, 40, folder.path()).is_none() {
+    for mut bug in planted_bugs().into_iter().filter(|bug| !OTHER_MODELS.contains(&bug.model) && is_selected(bug)) {
+        if let Some((_, rule, value)) = OLDER_DESIGNS.into_iter().find(|(name, ..)| *name == bug.name) {
+            for design in [&mut bug.fixed, &mut bug.design] {
+                design.rules.insert(rule.to_owned(), value.to_owned());
+            }
+            assert!(!breaks_a_promise(&bug, &bug.fixed), "{rule}={value} breaks a promise without {}", bug.name);
+        }
+        if !breaks_a_promise(&bug, &bug.design) {
             passing.push(bug.name);
         }
     }

@@ -41,9 +41,9 @@ const KIP_1251: Kip = Kip { name: "KIP-1251", protocol: "fencing", right: "kafka
 fn assert_decided(kip: &Kip, kinds: Kinds) {
     let Kip { name, protocol, right, wrong } = *kip;
     let hello = json!({ "kinds": kinds, "protocols": [protocol] });
-    assert_contains(&replay(name, right, &hello, 0), &format!("{name} is kept"));
+    assert_contains(&replay(name, right, &hello, 0), &format!("bug of {name} is absent"));
     for design in wrong {
-        assert_contains(&replay(name, design, &hello, 1), &format!("{name} is broken"));
+        assert_contains(&replay(name, design, &hello, 1), &format!("bug of {name} is present"));
     }
 }
 
@@ -130,8 +130,8 @@ fn kip_320_is_decided_by_responses_alone() {
         ("consumer", &[], "kip-320", "no-epoch"),
     ] {
         let hello = json!({ "kinds": ["wire"], "protocols": [protocol], "features": features });
-        assert_contains(&replay("KIP-320", right, &hello, 0), "KIP-320 is kept");
-        assert_contains(&replay("KIP-320", wrong, &hello, 1), "KIP-320 is broken");
+        assert_contains(&replay("KIP-320", right, &hello, 0), "bug of KIP-320 is absent");
+        assert_contains(&replay("KIP-320", wrong, &hello, 1), "bug of KIP-320 is present");
     }
 }
 
@@ -147,8 +147,8 @@ fn a_plain_run_reports_its_kips_in_every_format_and_keeps_its_exit_code() {
     let functions = json!({ "kinds": ["function"] });
     let no_features = json!({ "kinds": ["wire"], "features": [] });
     for (design, hello, result, line) in [
-        ("kafka-4.4", &functions, "kept", "KIP-1251 is kept: its bug is absent."),
-        ("kafka-4.2", &functions, "broken", "KIP-1251 is broken: its bug is present."),
+        ("kafka-4.4", &functions, "kept", "The bug of KIP-1251 is absent: the traces rule it out."),
+        ("kafka-4.2", &functions, "broken", "The bug of KIP-1251 is present: the traces show it."),
         ("kafka-4.2", &no_features, "not_tested", "KIP-1251 is not tested: a driver with the "),
     ] {
         let (sandbox, target) = (Sandbox::new(), target(design, hello));

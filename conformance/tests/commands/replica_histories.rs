@@ -95,7 +95,7 @@ fn a_driver_that_skips_every_follow_does_not_pass() {
 fn a_replica_that_stores_nothing_keeps_no_promise() {
     let sandbox = example_with(&[("replicas[name].append(ids)", "pass")]);
     let report = sandbox.run(&format!("{TEST} --count 3"), 1);
-    assert!(!report.contains("kept, tested") && !report.contains("is kept"), "{report}");
+    assert!(!report.contains("kept, tested") && !report.contains("is absent"), "{report}");
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     // It has no reset policy, and the twelve stories start without a committed offset.
     assert_contains(&report, "Fetch (offset -1) to A -> OFFSET_OUT_OF_RANGE");
     assert_eq!(report.matches("\nFAIL consumer/").count(), 9, "plays with one cause are shown once: {report}");
-    assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
+    assert_contains(&report, "bug of KIP-320 is present: the consumer misses the truncation in ");
     assert_contains(&report, "14 passed, 42 failed, 1 known, 7 skipped");
 }
 

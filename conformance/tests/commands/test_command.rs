@@ -50,7 +50,10 @@ fn every_format_has_the_harm_each_promise_and_what_was_not_tested() {
         for part in [harm, "one-owner", "converges", "Declare the feature", "history-fencing-owner-accepted-"] {
             assert_contains(&report, part);
         }
-        assert_eq!(report.matches("KIP-1251 is broken").count() + report.matches("\"result\": \"broken\"").count(), 1);
+        assert_eq!(
+            report.matches("bug of KIP-1251 is present").count() + report.matches("\"result\": \"broken\"").count(),
+            1
+        );
     }
     let json: Value = serde_json::from_str(&sandbox.read("r.json")).expect("JSON");
     assert_eq!(json["totals"]["failed"], 1);
@@ -61,7 +64,7 @@ fn a_list_accepts_a_broken_promise_until_it_is_repaired() {
     let (sandbox, flags) = (with_mistake(COORDINATOR, STRICT), "--count 3 --expect known.yaml");
     sandbox.run(&format!("{TEST} {WRONG} {flags} --update-expect"), 3);
     sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "We lack KIP-1251."));
-    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 0), "KIP-1251 is broken");
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 0), "bug of KIP-1251 is present");
     assert_contains(&sandbox.run(&format!("{TEST} {RIGHT} {flags}"), 3), "fencing/promise/owner-accepted passes");
 }
 
@@ -237,7 +240,7 @@ fn the_examples_pass_with_default_options() {
         "tests/data/own_log",
     ] {
         let report = Sandbox::new().run(&format!("{TEST} --target \"python3 '$CRATE/{driver}.py'\""), 0);
-        assert!(report.contains(" is kept: ") && !report.contains("part of the evidence"), "{report}");
+        assert!(report.contains(" is absent: ") && !report.contains("part of the evidence"), "{report}");
     }
 }
 

@@ -70,7 +70,7 @@ pub(super) fn runs_every_trace_with_all_features() -> Result<(), Failed> {
         super::check(output.status.success() && text.contains(" 0 ignored;"), others)?;
         super::check(text.contains(CONVERGENCE) == (protocol == "replication"), &text)?;
         let kips = String::from_utf8_lossy(&output.stderr);
-        super::check(kips.contains(&format!("{kip} is kept")), kips)?;
+        super::check(kips.contains(&format!("bug of {kip} is absent")), kips)?;
     }
     Ok(())
 }

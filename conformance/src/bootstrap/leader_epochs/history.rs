@@ -19,8 +19,8 @@ use crate::bootstrap::partition::{Partition, now_ms};
 use crate::bootstrap::produced;
 use crate::bootstrap::resources::{Namespace, Resources};
 pub(super) use crate::protocols::consumer::adapter::convert::{ABORT, COMMIT};
-use crate::targets::sync::lock;
 use crate::targets::FaultKind;
+use crate::targets::sync::lock;
 
 /// The most leader changes of one partition.
 const LEADER_CHANGE_LIMIT: usize = 32;

@@ -3,7 +3,7 @@
 use strum::VariantArray as _;
 
 use super::group::Group;
-use super::history::{ChosenOffset, Name, Nothing, Selection, Step, Subscription, topics};
+use super::history::{ChosenOffset, Name, Nothing, Selection, Step, Subscription, Topic, topics};
 use crate::judges::History;
 use crate::judges::swarm::{Occurs, Random, Swarm};
 use crate::targets::Feature;
@@ -60,9 +60,10 @@ enum Kind {
     TxnCommit,
     Target,
     AddPartition,
+    SubscribeAll,
 }
 
-const KINDS: [(Kind, Occurs); 21] = [
+const KINDS: [(Kind, Occurs); 22] = [
     (Kind::Heartbeat, Occurs::Always),
     (Kind::Reconcile, Occurs::Always),
     (Kind::Join, Occurs::Sometimes),
@@ -84,6 +85,7 @@ const KINDS: [(Kind, Occurs); 21] = [
     (Kind::TxnCommit, Occurs::With(Feature::Transactions)),
     (Kind::Target, Occurs::With(Feature::Targets)),
     (Kind::AddPartition, Occurs::With(Feature::TopicsChange)),
+    (Kind::SubscribeAll, Occurs::With(Feature::TopicsChange)),
 ];
 
 pub(super) fn histories(seed: u64) -> impl Iterator<Item = History<Step>> {
@@ -160,6 +162,8 @@ fn propose(kind: Kind, member: Name, group: &Group<'_>, random: &mut Random) -> 
         Kind::Target => {
             Step::Target((0..random.pick(&[1, 1, 3])).map(|_| (random.pick(&group.partitions), member)).collect())
         }
-        Kind::AddPartition => Step::AddPartition(random.pick_any(group.topics.iter().copied())?),
+        Kind::AddPartition => Step::AddPartition(random.pick_any(group.topics.union(&state.topics).copied())?),
+        Kind::SubscribeAll if state.topics.len() == Topic::VARIANTS.len() => return None,
+        Kind::SubscribeAll => Step::SubscribeAll(member),
     })
 }

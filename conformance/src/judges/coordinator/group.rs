@@ -228,6 +228,7 @@ impl Group<'_> {
             Step::LateHeartbeat(it) => self.late_heartbeat(it.member, it.skip)?,
             Step::LateReport(name) => self.late_report(name)?,
             Step::Subscribe(ref it) => self.member(it.member).topics = &it.topics & &self.topics,
+            Step::SubscribeAll(name) => self.member(name).topics = Topic::VARIANTS.iter().copied().collect(),
             Step::Unsubscribe(name) => self.member(name).topics.clear(),
             Step::Topics(_) => {}
             Step::CommitOffset(it) => self.commit_offset(it.member, it.offset.try_into().unwrap_or(i64::MAX))?,
@@ -253,8 +254,10 @@ impl Group<'_> {
     fn add_partition(&mut self, topic: Topic) -> Result<(), Stop> {
         let added = Partition { topic, index: self.partition_count(topic) };
         let count = |other: Topic| self.partition_count(other) + u8::from(other == topic);
-        let counts = json!(self.topics.iter().map(|other| (*other, count(*other))).collect::<BTreeMap<_, _>>());
+        let topics = self.topics.iter().copied().chain([topic]);
+        let counts = json!(topics.map(|other| (other, count(other))).collect::<BTreeMap<_, _>>());
         if self.cause("topics", CONVERGES, &counts)? {
+            self.topics.insert(topic);
             self.configure.topics = json::from_value(&counts).expect("valid topics");
             self.partitions.insert(self.partitions.partition_point(|other| *other < added), added);
             self.preferences.insert(added, Name::VARIANTS.to_vec());

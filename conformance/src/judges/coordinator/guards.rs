@@ -3,6 +3,7 @@
 use super::group::Group;
 use super::history::{Name, Step};
 use crate::judges::Obstacle;
+use crate::targets::Feature;
 
 impl Group<'_> {
     /// `None` if the step can run now.
@@ -28,7 +29,9 @@ impl Group<'_> {
             Step::Topics(ref topics) if *topics != self.first_topics => {
                 "a history has only the topics of its first `topics` step, which needs at least one".to_owned()
             }
-            Step::AddPartition(topic) if !self.topics.contains(&topic) => "that topic does not exist".to_owned(),
+            Step::SubscribeAll(_) if !self.features.contains(&Feature::TopicsChange) => {
+                "it needs the feature `topics_change`".to_owned()
+            }
             Step::AddPartition(topic) if self.partition_count(topic) == u8::MAX => {
                 format!("a topic has at most {} partitions", u8::MAX)
             }

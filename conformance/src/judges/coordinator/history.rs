@@ -16,7 +16,9 @@ pub(crate) enum Name {
     C,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, EnumString)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr, EnumString, VariantArray,
+)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Topic {
@@ -121,6 +123,7 @@ pub(crate) enum Step {
     HoldCommits(Nothing),
     DeliverCommits(Nothing),
     AddPartition(Topic),
+    SubscribeAll(Name),
 }
 
 /// One of a member's revoked partitions or old heartbeats. The count wraps around.

@@ -42,6 +42,8 @@ pub(super) struct Controller {
     applied: BTreeMap<Replica, Applied>,
     /// The followers that have caught up in the current epoch.
     caught_up: BTreeSet<Replica>,
+    /// The followers that have been outside the ISR since the election, and whose messages have not reached the leader.
+    absent: BTreeSet<Replica>,
     /// The epoch of the last unclean election.
     unclean_epoch: i32,
 }
@@ -55,6 +57,7 @@ impl Controller {
             former_terms: Vec::new(),
             applied: BTreeMap::new(),
             caught_up: BTreeSet::new(),
+            absent: BTreeSet::new(),
             unclean_epoch: 0,
         }
     }
@@ -137,6 +140,20 @@ impl Controller {
         self.caught_up.insert(follower);
     }
 
+    pub(super) fn note_message(&mut self, from: Replica, to: Replica) {
+        if self.leader() == Some(to) {
+            self.absent.remove(&from);
+        }
+    }
+
+    /// The followers that the leader must not wait for. Kafka also waits for one outside the ISR that is about to join it.
+    pub(super) fn needless_followers(&self) -> BTreeSet<Replica> {
+        if self.is_by_majority() {
+            return self.replicas.iter().copied().filter(|it| Some(*it) != self.leader()).skip(1).collect();
+        }
+        self.absent.clone()
+    }
+
     pub(super) fn describe(&self, replica: Replica) -> String {
         let role = match self.known_by(replica) {
             None => "has no metadata".to_owned(),
@@ -148,6 +165,7 @@ impl Controller {
 
     fn start_epoch(&mut self, leader: Replica, isr: BTreeSet<Replica>) -> i32 {
         let (epoch, partition_epoch) = self.term.as_ref().map_or((0, 0), |it| (it.epoch + 1, it.partition_epoch + 1));
+        self.absent = &self.replicas - &isr;
         self.former_terms.extend(self.term.replace(Term { leader, epoch, isr, partition_epoch }));
         self.caught_up.clear();
         epoch
@@ -246,6 +264,7 @@ impl Play<'_> {
     pub(super) fn expand(&mut self, follower: Replica) -> Result<(), Stop> {
         let leader = self.controller.leader().expect("there is a leader");
         self.controller.change_isr(|isr| isr.insert(follower));
+        self.controller.absent.remove(&follower);
         if self.record.seen(follower).log != self.record.seen(leader).log {
             self.played.count(JOINED_BEHIND);
         }

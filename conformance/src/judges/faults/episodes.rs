@@ -42,7 +42,7 @@ fn episode(leader: &mut Replica, endings: usize, dice: &mut Dice<'_>) -> Vec<Ste
         let step = (endings > 0).then(|| dice.pick(&kinds[..endings]));
         step.into_iter().chain([Learn(replica)]).collect::<Vec<_>>()
     };
-    match dice.below(9) {
+    match dice.below(10) {
         // The leadership leaves and returns while a message is in flight.
         0 | 1 => {
             let back = vec![elect(other), CatchUp(old), elect(old), Learn(one)];
@@ -76,6 +76,13 @@ fn episode(leader: &mut Replica, endings: usize, dice: &mut Dice<'_>) -> Vec<Ste
             let away = vec![Step::Elect { leader: other, without, late: false }, WRITE, CatchUp(old), elect(old)];
             let back = vec![CatchUp(other), exchange(one), exchange(one), CatchUp(one), Expand(one)];
             [vec![CatchUp(one), write, exchange(one)], away, back].concat()
+        }
+        // Two replicas lead in turns, so the loser truncates in several steps, and below its leader's high watermark.
+        8 => {
+            *leader = one;
+            let last = Step::Elect { leader: one, without: [old].into(), late: false };
+            let turns = vec![write.clone(), elect(one), WRITE, elect(old), WRITE, last, write];
+            [turns, vec![CatchUp(other), CatchUp(old), Expand(old)]].concat()
         }
         _ => vec![write, CatchUp(one), Expand(one), CatchUp(other), Expand(other), exchange(one)],
     }

@@ -156,6 +156,15 @@ impl Play<'_> {
         Ok(())
     }
 
+    /// The leader's timer runs, but a message that it sends to this peer is lost.
+    pub(super) fn send_in_vain(&mut self, leader: Replica, peer: Replica) -> Result<(), Stop> {
+        if self.observe(leader, &Operation::Send(peer.name()))?.is_some() {
+            self.network.new_request(leader, peer);
+            self.events.push(format!("the network drops a message from {leader} to {peer}"));
+        }
+        Ok(())
+    }
+
     /// Delivers a message and the responses that follow from it, up to one for the replica `delay`.
     fn carry(&mut self, mut message: Message, delay: Option<Replica>, duplicate: bool) -> Result<(), Stop> {
         for _ in 0..CHAIN_LIMIT {
@@ -210,6 +219,7 @@ impl Play<'_> {
             String::new()
         };
         self.events.push(format!("{to}: receives {}{when}", message.describe()));
+        self.controller.note_message(from, to);
         let is_sender_running = self.network.is_from_running_process(&message);
         if !is_sender_running {
             self.network.reported.remove(&from);

@@ -169,9 +169,11 @@ impl Play<'_> {
         // Raft's leader commits nothing until it has a record of its own epoch. One that has must not need a further write.
         let (seen, epoch) = (self.record.seen(leader), self.controller.epoch_of(leader));
         if seen.log.last().is_some_and(|last| Some(last.1) == epoch && last.0 >= seen.high_watermark) {
+            self.converge_without_needless(leader)?;
             self.converge(leader)?;
         }
         self.write(None, 1)?;
+        self.converge_without_needless(leader)?;
         self.converge(leader)?;
         self.deliver_all()?;
         let logs = || self.controller.replicas.iter().map(|replica| &self.record.seen(*replica).log);
@@ -184,13 +186,34 @@ impl Play<'_> {
 
     fn converge(&mut self, leader: Replica) -> Result<(), Stop> {
         let followers: Vec<_> = self.controller.replicas.iter().copied().filter(|it| *it != leader).collect();
-        followers.iter().try_for_each(|follower| self.catch_up(*follower))?;
-        let is_acknowledged = |play: &Self| play.record.seen(leader).high_watermark >= play.record.seen(leader).end();
-        if !self.exchange_until(&followers, is_acknowledged)? {
+        if !self.acknowledges_with(leader, &followers)? {
             let message = format!("the high watermark of {leader} stays below records that every replica has");
             self.breach(CONVERGE, "the leader never acknowledges a record", None, message);
         }
         Ok(())
+    }
+
+    /// A follower that the commit rule does not need may be down for good, so the leader must acknowledge without it.
+    fn converge_without_needless(&mut self, leader: Replica) -> Result<(), Stop> {
+        let needless = self.controller.needless_followers();
+        let Some(&first) = needless.first() else { return Ok(()) };
+        for &follower in &needless {
+            self.send_in_vain(leader, follower)?;
+        }
+        let needed: Vec<_> =
+            self.controller.replicas.difference(&needless).copied().filter(|it| *it != leader).collect();
+        if !self.acknowledges_with(leader, &needed)? {
+            let message = format!("the high watermark of {leader} does not rise while {first} is away");
+            self.breach(CONVERGE, "the leader waits for a follower that it does not need", None, message);
+        }
+        Ok(())
+    }
+
+    /// Lets these followers replicate without faults. Returns true if the leader then acknowledges its whole log.
+    fn acknowledges_with(&mut self, leader: Replica, followers: &[Replica]) -> Result<bool, Stop> {
+        followers.iter().try_for_each(|follower| self.catch_up(*follower))?;
+        let is_acknowledged = |play: &Self| play.record.seen(leader).high_watermark >= play.record.seen(leader).end();
+        self.exchange_until(followers, is_acknowledged)
     }
 
     fn write(&mut self, at: Option<Replica>, count: u8) -> Result<(), Stop> {

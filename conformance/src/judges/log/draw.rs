@@ -44,6 +44,8 @@ const WIDTHS: [u16; 6] = [70, 70, 70, 70, 140, 270];
 /// It holds three short records, but not two such batches with a marker.
 const SEGMENT_BYTES: u32 = 250;
 const POLICIES: [&[CleanupPolicy]; 4] = [&[Compact], &[Compact, Delete], &[Delete, Compact], &[Delete]];
+const IDEMPOTENT: &str = "i";
+const PRODUCERS: [&str; 3] = ["p", "q", IDEMPOTENT];
 const ISOLATIONS: [Isolation; 2] = [Isolation::ReadUncommitted, Isolation::ReadCommitted];
 
 #[derive(Clone, Copy)]
@@ -154,7 +156,17 @@ pub(super) struct Draw {
     habits: Habits,
     /// A wide write, and the number of steps before it.
     wide_write: Option<(usize, Step)>,
-    last: Option<Step>,
+    ending: Ending,
+    /// The steps of the ending that are left, once the swarm has made its last.
+    last_steps: Option<std::vec::IntoIter<Step>>,
+}
+
+/// What follows the swarm's steps.
+struct Ending {
+    cleans_up: bool,
+    /// True if the cleaner gets to empty each producer's last batch.
+    replaces_records: bool,
+    restart: Option<Step>,
 }
 
 impl Draw {
@@ -166,8 +178,14 @@ impl Draw {
         // Each key costs a small map one more cleaning.
         let is_wide = setup.map_entries.is_none() && setup.segment_bytes.is_none() && random.one_in(16);
         let wide_write = is_wide.then(|| (random.below(8), Step::AppendKeys(random.pick(&WIDTHS))));
-        let last = (is_wide || random.one_in(2)).then_some(Step::CleanUp {});
-        Some(Self { swarm: Swarm::new(random, &KINDS, &history.features), habits, wide_write, last })
+        let restart = random.pick(&[Step::Restart {}, Step::Crash { loses: 0, loses_snapshots: true }]);
+        let ending = Ending {
+            cleans_up: is_wide || random.one_in(2),
+            replaces_records: random.one_in(2),
+            restart: history.features.contains(&Feature::Restart).then_some(restart),
+        };
+        let swarm = Swarm::new(random, &KINDS, &history.features);
+        Some(Self { swarm, habits, wide_write, ending, last_steps: None })
     }
 
     pub(super) fn step(&mut self, play: &Play<'_, '_>) -> Option<Step> {
@@ -180,7 +198,57 @@ impl Draw {
         let propose = |kind, random: &mut Random| {
             self.habits.propose(kind, &play.contract, random).filter(|step| play.obstacle(step).is_none())
         };
-        self.swarm.choose(propose).or_else(|| self.last.take())
+        if self.last_steps.is_none()
+            && let Some(step) = self.swarm.choose(propose)
+        {
+            return Some(step);
+        }
+        let last_steps =
+            self.last_steps.get_or_insert_with(|| self.ending.steps(&self.habits, &play.contract).into_iter());
+        last_steps.find(|step| play.obstacle(step).is_none())
+    }
+}
+
+impl Ending {
+    fn steps(&self, habits: &Habits, contract: &Contract) -> Vec<Step> {
+        let mut steps = self.questions_about_producers(habits, contract);
+        steps.extend(self.cleans_up.then_some(Step::CleanUp {}));
+        steps
+    }
+
+    /// No read shows what a log knows of a producer. So each one repeats its last batch, and then sends a stale one.
+    fn questions_about_producers(&self, habits: &Habits, contract: &Contract) -> Vec<Step> {
+        let has_batches = |producer: &ProducerName| contract.producers.numbered_batches(producer).next().is_some();
+        let producers: Vec<ProducerName> = PRODUCERS.map(name).into_iter().filter(has_batches).collect();
+        if producers.is_empty() {
+            return Vec::new();
+        }
+        let write = |key: &RecordName| {
+            let record = Record { key: Some(key.clone()), value: Some(name("v")), age_ms: None };
+            Batch { records: vec![record], ..Batch::default() }
+        };
+        let mut steps = Vec::new();
+        if self.replaces_records {
+            let result = TransactionResult::Commit;
+            steps.extend(producers.iter().map(|it| Step::EndTransaction { producer: it.clone(), result }));
+            steps.extend(habits.keys.iter().map(|key| Step::Append(write(key))));
+            let cleaning = [Step::Append(write(&habits.keys[0])), Step::Tidy {}];
+            let retention = Step::WaitMs((contract.retention_ms + ROUNDING_MS).cast_unsigned());
+            steps.extend([&[Step::Tidy {}][..], &cleaning, &[retention], &cleaning].concat());
+        }
+        steps.extend(self.restart.clone());
+        for producer in producers {
+            steps.push(Step::Retry { producer: producer.clone(), skip: 0 });
+            let transactional = producer.as_str() != IDEMPOTENT;
+            let header = Some(Numbering::OldEpoch);
+            steps.push(Step::Append(Batch {
+                producer: Some(producer),
+                transactional,
+                header,
+                ..write(&habits.keys[0])
+            }));
+        }
+        steps
     }
 }
 
@@ -245,12 +313,12 @@ impl Habits {
     fn propose(&self, kind: Kind, contract: &Contract, random: &mut Random) -> Option<Step> {
         let transactional: ProducerName = name(random.pick(&["p", "p", "q"]));
         let is_idempotent = random.one_in(2);
-        let either: ProducerName = name(if is_idempotent { "i" } else { "p" });
+        let either: ProducerName = name(if is_idempotent { IDEMPOTENT } else { "p" });
         Some(match kind {
             Kind::Idempotent | Kind::Retry | Kind::Misnumbered if !self.is_numbered => return None,
             Kind::Append => Step::Append(self.batch(contract, random)),
             Kind::Transactional => Step::Append(self.producers_batch(transactional, true, contract, random)),
-            Kind::Idempotent => Step::Append(self.producers_batch(name("i"), false, contract, random)),
+            Kind::Idempotent => Step::Append(self.producers_batch(name(IDEMPOTENT), false, contract, random)),
             Kind::Misnumbered => {
                 use Numbering::{Gap, Highest, NewEpoch, NewEpochWithGap, Next, OldEpoch, Overlap};
                 let header =
@@ -310,10 +378,15 @@ fn propose_for_log(kind: Kind, contract: &Contract, random: &mut Random) -> Opti
             }
         }
         Kind::Restart => Step::Restart {},
-        Kind::Crash => Step::Crash { loses: 0 },
-        Kind::Lose => Step::Crash { loses: behind },
+        Kind::Crash => Step::Crash { loses: 0, loses_snapshots: random.one_in(2) },
+        Kind::Lose => Step::Crash { loses: behind, loses_snapshots: false },
         Kind::Truncate => Step::Truncate { behind },
-        Kind::DeleteRecords => Step::DeleteRecords { behind: random.below(length + 1).try_into().ok()? },
+        // A request can arrive late, and then names an offset below the log start.
+        Kind::DeleteRecords => {
+            let end = usize::try_from(contract.lowest_end).ok()?;
+            let span = random.pick(&[length, length, end]);
+            Step::DeleteRecords { behind: random.below(span + 1).try_into().ok()? }
+        }
         Kind::DeleteSegments => Step::DeleteSegments {},
         Kind::LookUp => Step::LookUp { age_ms, isolation: None },
         Kind::IsolatedLookUp => Step::LookUp { age_ms, isolation: Some(random.pick(&ISOLATIONS)) },

@@ -63,6 +63,9 @@ pub(crate) enum Step {
     Crash {
         #[serde(default, skip_serializing_if = "is_default")]
         loses: u32,
+        /// If true, a log like Kafka's knows its producers only from its batches.
+        #[serde(default, skip_serializing_if = "is_default")]
+        loses_snapshots: bool,
     },
     Truncate {
         behind: u32,
@@ -225,7 +228,9 @@ impl Step {
             Self::Read { behind, committed, batches } => {
                 vec![Self::Read { behind, committed, batches: None }, Self::Read { behind, committed: false, batches }]
             }
-            Self::Crash { .. } => vec![Self::Crash { loses: 0 }],
+            Self::Crash { loses, loses_snapshots } => {
+                vec![Self::Crash { loses: 0, loses_snapshots }, Self::Crash { loses, loses_snapshots: false }]
+            }
             _ => Vec::new(),
         }
     }

@@ -35,14 +35,14 @@ impl Play<'_, '_> {
                 "the clock would pass the year 9999"
             }
             Step::Read { behind, .. } if self.offset(behind) < 0 => "the log has fewer offsets",
-            Step::Read { behind: ..0, .. } | Step::Truncate { .. } | Step::Crash { loses: 1.. }
+            Step::Read { behind: ..0, .. } | Step::Truncate { .. } | Step::Crash { loses: 1.., .. }
                 if contract.lowest_end < contract.end =>
             {
                 "the log has restarted with a gap at its end, so only an append shows where it ends"
             }
             Step::Truncate { behind: 0 } => "it would remove nothing",
             Step::Truncate { behind } => self.cut_obstacle(self.offset(behind))?,
-            Step::Crash { loses: loses @ 1.. } => self.loss_obstacle(contract.batch_start(self.offset(loses)))?,
+            Step::Crash { loses: loses @ 1.., .. } => self.loss_obstacle(contract.batch_start(self.offset(loses)))?,
             Step::Crash { .. } | Step::Restart {} => self.reload_obstacle(contract.end)?,
             Step::DeleteRecords { behind } if self.offset(behind) < 0 => "the log has fewer offsets",
             _ => return None,
@@ -132,9 +132,9 @@ impl Play<'_, '_> {
             Step::LookUp { age_ms, isolation } => return self.look_up(now_ms.saturating_sub(age_ms).max(0), isolation),
             Step::LookUpMaxTimestamp(isolation) => Operation::LookUpMaxTimestamp(isolation),
             Step::Restart {} => Operation::Restart(NoFields {}),
-            Step::Crash { loses } => {
+            Step::Crash { loses, loses_snapshots } => {
                 let loses_from = (loses > 0).then(|| self.contract.batch_start(self.offset(loses)));
-                Operation::Crash(Crash { loses_from, ..Crash::default() })
+                Operation::Crash(Crash { loses_from, loses_snapshots, ..Crash::default() })
             }
             Step::Truncate { behind } => Operation::Truncate(self.offset(behind)),
             Step::Alter(ref change) => Operation::Alter(Alter {
@@ -147,7 +147,17 @@ impl Play<'_, '_> {
             Step::DeleteSegments {} => Operation::DeleteSegments(NoFields {}),
             Step::ExpireProducers {} => Operation::ExpireProducers(NoFields {}),
         };
-        self.perform_next(&operation)
+        self.perform_next(&operation)?;
+        let may_move_start = matches!(
+            operation,
+            Operation::DeleteRecords(_) | Operation::Restart(_) | Operation::Crash(_) | Operation::Truncate(_)
+        );
+        if may_move_start && self.contract.start > 0 {
+            // The reads that follow each step begin at the log start, so they do not show whether it has fallen.
+            let below = Read { isolation: Isolation::ReadUncommitted, from: self.contract.start - 1, batches: None };
+            self.perform_next(&Operation::Read(below))?;
+        }
+        Ok(())
     }
 
     /// Makes every record readable, which also reads the log back.

@@ -16,8 +16,8 @@ use crate::protocols::panics::watch;
 use crate::replay::result::{Run, TraceResult};
 use crate::replay::verdict::{Replay, Verdict};
 use crate::subjects::{Instance, Instances, Subject};
-use crate::targets::sync::lock;
 use crate::targets::implementation::Implementation;
+use crate::targets::sync::lock;
 use crate::targets::{Fault, FaultKind};
 
 /// How many failures of the target itself, with no compared trace between them, stop the run.

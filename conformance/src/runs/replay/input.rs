@@ -17,7 +17,7 @@ use crate::protocols::replayable::{Replayable, involves};
 use crate::protocols::with_trace;
 use crate::replay::bugs::{exported_for, names_bugs};
 use crate::replay::plan::{Selected, Selector};
-use crate::replay::selection::{STANDARD_INPUT, STANDARD_INPUT_NAME, names_built_in_traces, select_with};
+use crate::replay::selection::{STANDARD_INPUT, STANDARD_INPUT_NAME, checked, names_built_in_traces, select_with};
 use crate::targets::driver::process::CANCEL_INTERVAL;
 
 /// How many parsed traces may wait for the target.
@@ -73,7 +73,7 @@ impl Input {
             input.stream = Some(receiver);
             input.reading = Some(thread::spawn(move || {
                 let stream = reader.stream(STANDARD_INPUT_NAME, std::io::stdin().lock());
-                for item in stream {
+                for item in stream.map(checked) {
                     if sender.send(item).is_err() {
                         break;
                     }

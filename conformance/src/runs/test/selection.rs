@@ -13,7 +13,7 @@ use crate::judges::file::{Saved, is_history};
 use crate::replay::bugs::{bugs_of, exported_for, names_bugs, require_traces, similar_name};
 use crate::replay::built_in::is_built_in;
 use crate::replay::plan::{Selected, Selector};
-use crate::replay::selection::{names_built_in_traces, select};
+use crate::replay::selection::{checked, names_built_in_traces, select};
 
 /// The most characters of a file's name in an id.
 const STEM_LIMIT: usize = 90;
@@ -72,7 +72,7 @@ impl Selection {
             match Reader::new().file(path) {
                 Err(error) => errors.push(error.to_string()),
                 Ok(stream) => {
-                    for trace in stream {
+                    for trace in stream.map(checked) {
                         match trace {
                             Ok(trace) => files.traces.push((name.clone(), trace)),
                             Err(error) => errors.push(error.to_string()),
