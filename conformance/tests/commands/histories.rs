@@ -100,6 +100,26 @@ fn a_logs_failure_is_saved_with_one_line_per_step() {
 }
 
 #[test]
+fn a_member_can_subscribe_to_a_topic_before_it_exists() {
+    let right = COORDINATOR
+        .replace("\"timers\"", "\"topics_change\"")
+        .replace("self.topics[topic]", "self.topics.get(topic, 0)")
+        .replace("    if operation not in", "    if operation == \"topics\":\n        coordinator.topics = request\n        return {\"ok\": {}}\n    if operation not in");
+    let sandbox = with_mistake(&right, ("self.topics.get(topic, 0)", "self.topics.setdefault(topic, 1)"));
+    sandbox
+        .write("h.yaml", "{promise: converges, steps: [topics: {t: 1}, subscribe_all: a, join: a, add_partition: v]}");
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 0);
+    assert_contains(&sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG}"), 1), "a receives u-0");
+}
+
+#[test]
+fn a_leader_must_acknowledge_without_a_follower_that_is_outside_the_isr() {
+    let sandbox = with_mistake(REPLICAS, ("*self.positions.values()]", "*(self.positions.values() or [0])]"));
+    sandbox.write("h.yaml", "[elect: {leader: A, without: [B, C]}, write: {records: 1}]");
+    assert_contains(&sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG}"), 1), "does not rise while B is away");
+}
+
+#[test]
 fn fail_fast_ends_the_run_at_the_first_failure_that_is_not_accepted() {
     let sandbox = with_mistake(COORDINATOR, REFUSES_OLDER_EPOCHS);
     let run = |flags: &str, exit| {
@@ -173,7 +193,13 @@ fn breaks_a_promise(bug: &PlantedBug, design: &Design) -> bool {
     if protocol == Protocol::Consumer {
         return harms_an_application(design);
     }
-    first_broken_promise(design, &bug.traces, protocol, 40, tempfile::tempdir().unwrap().path()).is_some()
+    let folder = tempfile::tempdir().unwrap();
+    let promise = first_broken_promise(design, &bug.traces, protocol, 40, folder.path());
+    // The output of a failed test has the history.
+    for file in std::fs::read_dir(folder.path()).unwrap() {
+        println!("{}:\n{}", bug.name, std::fs::read_to_string(file.unwrap().path()).unwrap());
+    }
+    promise.is_some()
 }
 
 fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
@@ -199,6 +225,17 @@ fn the_bugs_of_the_kips_break_a_promise_and_every_reason_names_another_bug() {
     let is_stale = |name: &String| !known.contains(name.as_str()) || ALWAYS_JUDGED.contains(&name.as_str());
     assert_eq!(reasons().into_keys().filter(is_stale).collect::<Vec<_>>(), [""; 0]);
     assert_each_breaks_a_promise(|bug| ALWAYS_JUDGED.contains(&bug.name));
+}
+
+/// Otherwise a planted bug could break a promise that the design breaks anyway.
+#[test]
+#[ignore = "runs in the release pass"]
+fn the_fixed_variants_break_no_promise() {
+    for bug in
+        planted_bugs().iter().filter(|bug| ["KAFKA-6361", "KAFKA-7747", "KAFKA-8522", "KIP-1251"].contains(&bug.name))
+    {
+        assert!(!breaks_a_promise(bug, &bug.fixed), "{}", bug.model);
+    }
 }
 
 #[test]

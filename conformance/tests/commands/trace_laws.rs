@@ -110,3 +110,23 @@ fn only_the_history_in_its_file_replaces_a_twin() {
         assert_contains(&sandbox.run(&format!("{wrong} --compatible-with 4.2"), 0), "KIP-1251 is present");
     }
 }
+
+#[test]
+fn a_wrong_name_in_a_header_is_an_error_of_its_file() {
+    let sandbox = Sandbox::new();
+    let id = "compaction/emptied-marker-forgets-the-epoch-repaired";
+    let text = corpus::find(id).unwrap().to_yaml().unwrap();
+    let role = text.lines().find(|line| line.starts_with("role: ")).unwrap();
+    for (header, error) in [
+        ("role: twin".to_owned(), "Write `role: {twin: ID}`"),
+        (format!("role: {{twin: {id}}}"), "is another trace of compaction"),
+        ("role: {twin: fencing/other}".to_owned(), "is another trace of compaction"),
+        (format!("{role}\nbug: KAFKA-85222"), "did you mean KAFKA-8522?"),
+        (format!("{role}\nbug: KAFKA-6361"), "belongs to replication"),
+    ] {
+        sandbox.write("t.yaml", &text.replace(role, &header));
+        for command in ["replay t.yaml", "replay - < t.yaml", "test t.yaml --saved-only --target false"] {
+            assert_contains(&sandbox.run(&format!("fencepost-conformance {command}"), 2), error);
+        }
+    }
+}

@@ -37,7 +37,8 @@ pub(super) type Response = Option<Result<Answer, String>>;
 pub(super) struct Exchange {
     request: Operation,
     response: Result<Answer, String>,
-    pub(super) is_lost: bool,
+    /// What the network has done to it.
+    pub(super) remark: Option<&'static str>,
 }
 
 #[derive(Default)]
@@ -374,7 +375,7 @@ impl Group<'_> {
             Answered::Error(error) => Err(error),
         };
         let is_read = Fencing::only_reads(&request);
-        self.exchanges.push(Exchange { request, response: response.clone(), is_lost: false });
+        self.exchanges.push(Exchange { request, response: response.clone(), remark: None });
         if let Some(promise) = promise.filter(|_| has_thrown) {
             let message = format!("`{operation}` fails with UNKNOWN_SERVER_ERROR, which is no refusal");
             self.breach(promise, INTERNAL_ERROR, message);
@@ -440,6 +441,6 @@ impl Exchange {
             Ok(answer) => format!(" -> {}", phrases::answer(answer)),
             Err(error) => format!(" -> error {}", error.lines().collect::<Vec<_>>().join("; ")),
         };
-        as_sent(&self.request, live) + &response + if self.is_lost { " (the response is lost)" } else { "" }
+        as_sent(&self.request, live) + &response + &self.remark.map_or_default(|remark| format!(" ({remark})"))
     }
 }

@@ -47,7 +47,8 @@ impl Group<'_> {
         self.assign()?;
         let Some(response) = self.send_heartbeat(heartbeat_of(name, epoch, owned.as_ref()))? else { return Ok(()) };
         self.count(HEARTBEAT_REPEATED);
-        self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
+        self.exchanges.last_mut().expect("the heartbeat was sent").remark =
+            Some("an old heartbeat that arrives late; nobody reads the response");
         match response.ok().filter(|answer| answer.epoch.is_none_or(|epoch| epoch.0 >= 0)) {
             None => omitted.clear(),
             Some(answer) => {

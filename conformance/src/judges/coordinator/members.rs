@@ -174,7 +174,7 @@ impl Group<'_> {
         let client = &mut self.member(name).client;
         if is_lost {
             (client.reported, client.lost) = (None, lost + 1);
-            self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
+            self.exchanges.last_mut().expect("the heartbeat was sent").remark = Some("the response is lost");
             return Ok(());
         }
         (client.epoch, client.reported, client.lost) = (epoch, Some(owned.clone()), 0);
