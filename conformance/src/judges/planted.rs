@@ -49,6 +49,7 @@ pub fn first_broken_promise(
             cancelled: &cancelled,
             pace: Mutex::default(),
             has_own_assignor: OnceLock::new(),
+            fetches_at_once: OnceLock::new(),
         };
         Entrant { mode, venue, count }
     };

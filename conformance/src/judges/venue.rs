@@ -34,6 +34,8 @@ pub(crate) struct Venue<'a> {
     pub(crate) pace: Mutex<Pace>,
     /// Whether a coordinator with the feature `targets` assigns partitions without them, once a history has needed that.
     pub(crate) has_own_assignor: OnceLock<bool>,
+    /// Whether a replica's first request after a power loss fetches records, once a history has needed that.
+    pub(crate) fetches_at_once: OnceLock<bool>,
 }
 
 /// The breaches that do not fail a run.

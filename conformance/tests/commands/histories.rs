@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::target::Settings;
 use fencepost_conformance::testing::assessment::Requirements;
 use fencepost_conformance::testing::judges::first_broken_promise;
@@ -184,7 +185,7 @@ fn harms_an_application(design: &Design) -> bool {
     let traces = select_batch_by_batch(&defaults, true, None, &mut Requirements::default()).unwrap();
     traces.iter().any(|trace| {
         let script = Script::of(&trace.document).unwrap();
-        judge(&script, &simulate(&script, rules), FIXED_VARIANT, None).verdict.failure().is_some()
+        matches!(judge(&script, &simulate(&script, rules), FIXED_VARIANT, None).verdict, Verdict::Failed(_))
     })
 }
 
@@ -204,18 +205,22 @@ fn breaks_a_promise(bug: &PlantedBug, design: &Design) -> bool {
 
 fn assert_each_breaks_a_promise(is_selected: impl Fn(&PlantedBug) -> bool) {
     let mut passing = Vec::new();
+    let mut failing_controls = Vec::new();
     for mut bug in planted_bugs().into_iter().filter(|bug| !OTHER_MODELS.contains(&bug.model) && is_selected(bug)) {
         if let Some((_, rule, value)) = OLDER_DESIGNS.into_iter().find(|(name, ..)| *name == bug.name) {
             for design in [&mut bug.fixed, &mut bug.design] {
                 design.rules.insert(rule.to_owned(), value.to_owned());
             }
-            assert!(!breaks_a_promise(&bug, &bug.fixed), "{rule}={value} breaks a promise without {}", bug.name);
+            if breaks_a_promise(&bug, &bug.fixed) {
+                failing_controls.push(bug.name);
+            }
         }
         if !breaks_a_promise(&bug, &bug.design) {
             passing.push(bug.name);
         }
     }
     assert_eq!(passing, [""; 0], "each needs a step that shows it, or a reason in unjudged.yaml");
+    assert_eq!(failing_controls, [""; 0], "the older design of each breaks a promise without the bug");
 }
 
 #[test]

@@ -44,6 +44,8 @@ pub(super) struct Controller {
     caught_up: BTreeSet<Replica>,
     /// The followers that have been outside the ISR since the election, and whose messages have not reached the leader.
     absent: BTreeSet<Replica>,
+    /// The log end of each follower after its power loss in the current epoch.
+    pub(super) ends_after_loss: BTreeMap<Replica, i64>,
     /// The epoch of the last unclean election.
     unclean_epoch: i32,
 }
@@ -58,6 +60,7 @@ impl Controller {
             applied: BTreeMap::new(),
             caught_up: BTreeSet::new(),
             absent: BTreeSet::new(),
+            ends_after_loss: BTreeMap::new(),
             unclean_epoch: 0,
         }
     }
@@ -168,6 +171,7 @@ impl Controller {
         self.absent = &self.replicas - &isr;
         self.former_terms.extend(self.term.replace(Term { leader, epoch, isr, partition_epoch }));
         self.caught_up.clear();
+        self.ends_after_loss.clear();
         epoch
     }
 
@@ -296,6 +300,7 @@ impl Play<'_> {
             return if is_leader { self.elect(replica, &BTreeSet::new(), true) } else { Ok(()) };
         }
         self.played.count(POWER_LOSS);
+        self.controller.ends_after_loss.extend(keep.map(|end| (replica, end)));
         if is_last_keeper {
             // Nobody keeps the records until the replica has shown which it has left.
             self.controller.term.as_mut().expect("there is a leader").isr.clear();

@@ -101,6 +101,8 @@ impl Play<'_> {
             return None;
         }
         let epoch = self.controller.epoch_of(leader);
+        let lost_to = self.controller.ends_after_loss.get(&follower);
+        let has_fetched = self.fetches_at_once || lost_to.is_none_or(|end| own.end() > *end);
         let reason = match wanted.log.strip_prefix(own.log.as_slice()) {
             None => format!("{follower} has a record that its leader lacks"),
             Some(_) if own.end() < wanted.high_watermark => format!("{follower} has not reached the high watermark"),
@@ -110,7 +112,7 @@ impl Play<'_> {
             Some(_) if !self.controller.knows_current_record(leader) => {
                 format!("{leader} does not know the current ISR")
             }
-            Some(_) if !self.network.has_reported(follower, epoch) => {
+            Some(_) if !has_fetched || !self.network.has_reported(follower, epoch) => {
                 format!("{leader} does not know how many records {follower} has now")
             }
             Some(_) => return None,

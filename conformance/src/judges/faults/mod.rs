@@ -116,7 +116,7 @@ impl Judge for Faults {
     }
 
     fn play(history: &mut History<Step>, stage: &mut Stage<'_>) -> Result<Observed, Fault> {
-        let Outcome { mut played, breaches, before_stale_message } = play(history, stage, false)?;
+        let Outcome { mut played, breaches, before_stale_message, .. } = play(history, stage, false)?;
         // A replica that ignores stale messages does the same without them. So a harm that needs them is KIP-320's.
         let needs_stale =
             before_stale_message < breaches.len() && play(&mut history.rewound(), stage, true)?.breaches.is_empty();

@@ -12,7 +12,7 @@ use fencepost_fixtures::replication::{Acks, Answer, Configure, LogRecord, NoFiel
 use serde_json::{Value, json};
 
 use super::controller::Controller;
-use super::history::{Replica, Step};
+use super::history::{self, Replica, Step};
 use super::network::Network;
 use super::record::{Record, Seen};
 use super::{ACKNOWLEDGED, CONVERGE, Faults, READABLE};
@@ -42,6 +42,8 @@ pub(super) struct Outcome {
     pub(super) breaches: Vec<Breach>,
     /// The number of breaches before a replica received a message of another epoch.
     pub(super) before_stale_message: usize,
+    /// True if B had the log of A after the last step.
+    has_b_caught_up: bool,
 }
 
 pub(super) struct Play<'a> {
@@ -56,6 +58,8 @@ pub(super) struct Play<'a> {
     pub(super) network: Network,
     pub(super) record: Record,
     pub(super) rounds: usize,
+    /// See [`fetches_at_once`].
+    pub(super) fetches_at_once: bool,
     written: usize,
     /// The epoch and the high watermark that a leader has shown last.
     latest_offset: Option<(i32, i64)>,
@@ -72,6 +76,30 @@ pub(super) struct Play<'a> {
 
 /// Plays the history, and then lets the logs converge. With `drops_stale`, no message crosses into another epoch.
 pub(super) fn play(history: &mut History<Step>, stage: &mut Stage<'_>, drops_stale: bool) -> Result<Outcome, Fault> {
+    let loses_power = history.steps.iter().any(|step| matches!(step, Step::PowerLoss { .. }));
+    let fetches_at_once = loses_power && history.features.contains(&Feature::PowerLoss) && fetches_at_once(stage)?;
+    play_with(history, stage, drops_stale, fetches_at_once)
+}
+
+/// True if a follower's first request after a power loss tells its leader how many records it has left. A design like
+/// KIP-101 first asks where to truncate, and the network cannot tell that request from a fetch.
+fn fetches_at_once(stage: &mut Stage<'_>) -> Result<bool, Fault> {
+    use Replica::{A, B};
+    if let Some(known) = stage.venue.fetches_at_once.get() {
+        return Ok(*known);
+    }
+    let copied = [Step::elect(A), Step::WRITE, Step::WRITE, Step::CatchUp(B)];
+    let lost = [Step::PowerLoss { replica: B, loses: 1 }, Step::Learn(A), Step::Learn(B), Step::exchange(B, None)];
+    let outcome = play_with(&mut history::of([copied, lost].concat()), stage, false, false)?;
+    Ok(*stage.venue.fetches_at_once.get_or_init(|| outcome.has_b_caught_up))
+}
+
+fn play_with(
+    history: &mut History<Step>,
+    stage: &mut Stage<'_>,
+    drops_stale: bool,
+    fetches_at_once: bool,
+) -> Result<Outcome, Fault> {
     let entries = history.steps.iter().map(|step| match step {
         Step::Write { records, .. } => usize::from(*records),
         Step::Elect { .. } | Step::Restart(_) | Step::Crash(_) | Step::PowerLoss { .. } => 1,
@@ -90,7 +118,7 @@ pub(super) fn play(history: &mut History<Step>, stage: &mut Stage<'_>, drops_sta
         target.reset(&Reset { trace: &id, configure: &configure, settings: stage.venue.settings })?
     {
         let played = Observed { end: End::Refused(why), ..Observed::default() };
-        return Ok(Outcome { played, breaches: Vec::new(), before_stale_message: 0 });
+        return Ok(Outcome { played, breaches: Vec::new(), before_stale_message: 0, has_b_caught_up: false });
     }
     let mut play = Play {
         target,
@@ -102,6 +130,7 @@ pub(super) fn play(history: &mut History<Step>, stage: &mut Stage<'_>, drops_sta
         network: Network::new(history.features.contains(&Feature::LateResponses), drops_stale),
         record: Record::default(),
         rounds,
+        fetches_at_once,
         written: 0,
         latest_offset: None,
         events: Vec::new(),
@@ -111,7 +140,9 @@ pub(super) fn play(history: &mut History<Step>, stage: &mut Stage<'_>, drops_sta
         breaches: Vec::new(),
         before_stale_message: 0,
     };
-    match play.all(history) {
+    let end = play.all(history);
+    let has_b_caught_up = play.record.seen(Replica::B).log == play.record.seen(Replica::A).log;
+    match end.and_then(|()| play.end_faults()) {
         Ok(()) => {}
         Err(Stop::Over) => {
             play.played.end = End::Early;
@@ -119,7 +150,12 @@ pub(super) fn play(history: &mut History<Step>, stage: &mut Stage<'_>, drops_sta
         }
         Err(Stop::Fault(fault)) => return Err(fault),
     }
-    Ok(Outcome { played: play.played, breaches: play.breaches, before_stale_message: play.before_stale_message })
+    Ok(Outcome {
+        played: play.played,
+        breaches: play.breaches,
+        before_stale_message: play.before_stale_message,
+        has_b_caught_up,
+    })
 }
 
 impl Play<'_> {
@@ -132,8 +168,7 @@ impl Play<'_> {
             self.steps.push((self.events.len(), step.clone()));
             self.step(&step)?;
         }
-        self.faults_end_at = Some(self.events.len());
-        self.end_faults()
+        Ok(())
     }
 
     fn step(&mut self, step: &Step) -> Result<(), Stop> {
@@ -164,6 +199,7 @@ impl Play<'_> {
 
     /// The messages that are still in flight arrive last, when they can do the most harm.
     fn end_faults(&mut self) -> Result<(), Stop> {
+        self.faults_end_at = Some(self.events.len());
         let Some(leader) = self.controller.leader() else { return Ok(()) };
         self.learn(leader)?;
         // Raft's leader commits nothing until it has a record of its own epoch. One that has must not need a further write.

@@ -211,6 +211,7 @@ impl<'a> Judges<'a> {
             cancelled: self.cancelled,
             pace: Mutex::default(),
             has_own_assignor: OnceLock::new(),
+            fetches_at_once: OnceLock::new(),
         }
     }
 
