@@ -35,3 +35,10 @@ truncated-marker: It needs a truncation during a cleaning round, and a history's
 KAFKA-8335: It only wastes disk space, which no client sees.
 KAFKA-8764: It only keeps the cleaner busy, which no client sees.
 KAFKA-9826: It only keeps the cleaner busy, which no client sees.
+
+# A consumer. `test NAME` finds each of these on a driver, by Kafka's exact requests.
+late-answer: It needs a response that arrives after a metadata update, and `serve` cannot order those inside a client.
+late-out-of-range: It needs a response that arrives after a metadata update, and `serve` cannot order those inside a client.
+committed-epoch-before-metadata: The fixed variant has it too, so no consumer is blamed for it.
+KAFKA-9724: It needs brokers older than 2.3, and those of `serve` are new.
+KAFKA-10113: Its mutant only throws another exception, and any error counts as the report of a truncation.

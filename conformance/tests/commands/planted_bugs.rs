@@ -168,3 +168,13 @@ fn a_bug_is_absent_from_the_fixed_variant_unless_that_skips_its_operation() {
     }
     assert_eq!(wrong, [""; 0]);
 }
+
+/// `histories.rs` has the law for `serve`, which cannot show them all.
+#[test]
+fn each_bug_of_a_consumer_fails_the_test_of_its_name_on_a_driver() {
+    for bug in planted_bugs().iter().filter(|bug| bug.model == "consumer") {
+        let driver = target(&name_of(&bug.design), &json!({ "protocols": ["consumer"] }));
+        let report = Sandbox::new().run(&format!("fencepost-conformance test {} {driver}", bug.name), 1);
+        assert!(report.contains(" is present"), "{report}");
+    }
+}

@@ -178,7 +178,7 @@ impl Draw {
         // Each key costs a small map one more cleaning.
         let is_wide = setup.map_entries.is_none() && setup.segment_bytes.is_none() && random.one_in(16);
         let wide_write = is_wide.then(|| (random.below(8), Step::AppendKeys(random.pick(&WIDTHS))));
-        let restart = random.pick(&[Step::Restart {}, Step::Crash { loses: 0, loses_snapshots: true }]);
+        let restart = if random.one_in(3) { Step::Restart {} } else { Step::LOSS_OF_SNAPSHOTS };
         let ending = Ending {
             cleans_up: is_wide || random.one_in(2),
             replaces_records: random.one_in(2),
@@ -209,17 +209,28 @@ impl Draw {
     }
 }
 
+/// One transaction, and then the longest questions about its producer. Few random histories have all that they need.
+pub(super) fn producer_after_cleaning() -> History<Step> {
+    let producer: ProducerName = name(PRODUCERS[0]);
+    let key: RecordName = name("a");
+    let records = vec![Record { key: Some(key.clone()), value: Some(name("v")), age_ms: None }];
+    let batch = Batch { records, producer: Some(producer.clone()), transactional: true, header: Some(Numbering::Next) };
+    let ending = Ending { cleans_up: false, replaces_records: true, restart: Some(Step::LOSS_OF_SNAPSHOTS) };
+    let steps = [vec![Step::Append(batch)], ending.questions(vec![producer], &[key], RETENTION_MS)].concat();
+    History::new([Feature::Transactions, Feature::Restart], steps)
+}
+
 impl Ending {
     fn steps(&self, habits: &Habits, contract: &Contract) -> Vec<Step> {
-        let mut steps = self.questions_about_producers(habits, contract);
+        let has_batches = |producer: &ProducerName| contract.producers.numbered_batches(producer).next().is_some();
+        let producers = PRODUCERS.map(name).into_iter().filter(has_batches).collect();
+        let mut steps = self.questions(producers, &habits.keys, contract.retention_ms);
         steps.extend(self.cleans_up.then_some(Step::CleanUp {}));
         steps
     }
 
     /// No read shows what a log knows of a producer. So each one repeats its last batch, and then sends a stale one.
-    fn questions_about_producers(&self, habits: &Habits, contract: &Contract) -> Vec<Step> {
-        let has_batches = |producer: &ProducerName| contract.producers.numbered_batches(producer).next().is_some();
-        let producers: Vec<ProducerName> = PRODUCERS.map(name).into_iter().filter(has_batches).collect();
+    fn questions(&self, producers: Vec<ProducerName>, keys: &[RecordName], retention_ms: i64) -> Vec<Step> {
         if producers.is_empty() {
             return Vec::new();
         }
@@ -231,9 +242,9 @@ impl Ending {
         if self.replaces_records {
             let result = TransactionResult::Commit;
             steps.extend(producers.iter().map(|it| Step::EndTransaction { producer: it.clone(), result }));
-            steps.extend(habits.keys.iter().map(|key| Step::Append(write(key))));
-            let cleaning = [Step::Append(write(&habits.keys[0])), Step::Tidy {}];
-            let retention = Step::WaitMs((contract.retention_ms + ROUNDING_MS).cast_unsigned());
+            steps.extend(keys.iter().map(|key| Step::Append(write(key))));
+            let cleaning = [Step::Append(write(&keys[0])), Step::Tidy {}];
+            let retention = Step::WaitMs((retention_ms + ROUNDING_MS).cast_unsigned());
             steps.extend([&[Step::Tidy {}][..], &cleaning, &[retention], &cleaning].concat());
         }
         steps.extend(self.restart.clone());
@@ -241,12 +252,7 @@ impl Ending {
             steps.push(Step::Retry { producer: producer.clone(), skip: 0 });
             let transactional = producer.as_str() != IDEMPOTENT;
             let header = Some(Numbering::OldEpoch);
-            steps.push(Step::Append(Batch {
-                producer: Some(producer),
-                transactional,
-                header,
-                ..write(&habits.keys[0])
-            }));
+            steps.push(Step::Append(Batch { producer: Some(producer), transactional, header, ..write(&keys[0]) }));
         }
         steps
     }

@@ -220,6 +220,8 @@ impl Batch {
 }
 
 impl Step {
+    pub(super) const LOSS_OF_SNAPSHOTS: Self = Self::Crash { loses: 0, loses_snapshots: true };
+
     /// The same step with one option or one record less.
     pub(super) fn plainer(&self) -> Vec<Self> {
         match *self {

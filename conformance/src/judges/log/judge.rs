@@ -70,6 +70,7 @@ impl Judge for Log {
         vec![
             ("tombstone-lifetime".to_owned(), History::new([], lifetime)),
             ("lag-from-append-time".to_owned(), History::new([], lag)),
+            ("producer-after-cleaning".to_owned(), draw::producer_after_cleaning()),
         ]
     }
 
