@@ -121,6 +121,28 @@ fn a_leader_must_acknowledge_without_a_follower_that_is_outside_the_isr() {
 }
 
 #[test]
+fn a_log_may_wait_for_the_marker_of_a_transaction_whose_records_are_gone() {
+    let sandbox = Sandbox::new();
+    sandbox.write("right.py", include_str!("../../mistakes/sweeping_log.py"));
+    let steps = "[append: {records: [{key: a, value: v}], producer: p, transactional: true}, \
+                 append: {records: [{key: a, value: v}]}, end_transaction: {producer: p, result: commit}, tidy: {}, \
+                 append: {records: [{key: b, value: v}]}, crash: {loses: 1}]";
+    sandbox.write("h.yaml", &format!("{{promise: reads-are-exact, steps: {steps}}}"));
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 0);
+}
+
+#[test]
+fn a_late_request_to_delete_records_must_not_lower_the_log_start() {
+    let right = include_str!("../../mistakes/sweeping_log.py");
+    let sandbox = with_mistake(right, ("self.start = max(self.start, offset)", "self.start = offset"));
+    let steps = "[configure: {cleanup_policy: [compact, delete]}, append_keys: 2, replicate: {}, \
+                 delete_records: {behind: 1}, delete_records: {behind: 2}]";
+    sandbox.write("h.yaml", steps);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 0);
+    assert_contains(&sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG}"), 1), "OFFSET_OUT_OF_RANGE");
+}
+
+#[test]
 fn fail_fast_ends_the_run_at_the_first_failure_that_is_not_accepted() {
     let sandbox = with_mistake(COORDINATOR, REFUSES_OLDER_EPOCHS);
     let run = |flags: &str, exit| {

@@ -31,7 +31,10 @@ impl Contract {
         match isolation {
             Isolation::ReadUncommitted => (self.high_watermark, self.high_watermark),
             Isolation::ReadCommitted => {
-                (self.stable_below(self.high_watermark), self.highest_stable().min(self.high_watermark))
+                // A log may still wait for the marker of a transaction whose records it has removed.
+                let waits_from = self.producers.first_open_below(self.high_watermark).unwrap_or(i64::MAX);
+                let reach = self.stable_below(self.high_watermark).min(waits_from);
+                (reach, self.highest_stable().min(self.high_watermark))
             }
         }
     }
