@@ -25,7 +25,7 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::baseline::Unpatched;
 use fencepost_registry::config::{ComparedConfig, Question};
 
-pub(crate) use self::behaviour::differs_near;
+pub(crate) use self::behaviour::{differs_near, differs_on};
 pub(crate) use self::effect::{Compared, Effect, Presence};
 pub(crate) use self::events::{Outcome, Sides};
 pub(crate) use self::presence::{Causes, Doubt, Wanted};
@@ -253,7 +253,7 @@ fn keeps_faulty_step(design: &impl Side, cause: &Cause, case: &Case, least: &(Qu
     let instance = &config.instance;
     let path = instance.replayed(&case.config.instance.script(&case.path));
     let has_events = bug.trigger.is_empty() || trigger_of(bug).is_on(&instance.events_on(&path, case.property));
-    has_events && behaviour::differs_on(config, &fixed, &path)
+    has_events && differs_on(config, &fixed, &path)
 }
 
 /// True if the change that removes the cause is part of the side's rules, as when it only undoes the user's change.

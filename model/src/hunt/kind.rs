@@ -17,8 +17,8 @@ use super::design::PinnedDesign;
 use super::equal_events::Cost;
 use crate::bugs::Presence;
 use crate::bugs::presence::model_shows;
-use crate::cause::{Case, Cause};
-use crate::compare::{Causes, Side, has_fix_of};
+use crate::cause::{Case, Cause, repaired};
+use crate::compare::{Causes, Side, differs_on, has_fix_of};
 use crate::question::harm_name;
 use crate::route::release_of;
 
@@ -53,9 +53,7 @@ impl<'k> Kinds<'k> {
     }
 
     pub(super) fn of_violation(&self, entry: &Entry) -> HarmKind {
-        let known = entry.diagnosis.known();
-        let has_run = |cause| self.baseline.searched(self.of_baseline).elsewhere(cause, &entry.case).is_some();
-        if known.is_some_and(|cause| self.is_in_release(cause) || has_run(cause) || self.finds(cause, entry)) {
+        if entry.diagnosis.known().is_some_and(|cause| self.has_bug(cause, entry)) {
             return HarmKind::Sooner;
         }
         let is_trade = !entry.loses() && self.instead_of_losses.contains(entry.case.property_name());
@@ -72,14 +70,33 @@ impl<'k> Kinds<'k> {
         if is_trade { HarmKind::TradeOff } else { HarmKind::Introduced }
     }
 
+    fn has_bug(&self, cause: &Cause, entry: &Entry) -> bool {
+        let side = self.baseline.searched(self.of_baseline);
+        if self.is_in_release(cause) || side.elsewhere(cause, &entry.case).is_some() {
+            return true;
+        }
+        !has_fix_of(&side, cause, &entry.case) && (self.takes_faulty_step(cause, entry) || self.finds(entry))
+    }
+
+    /// True if the bug's fix also acts in the baseline on the same steps. Another bug then only hides the harm there.
+    fn takes_faulty_step(&self, cause: &Cause, entry: &Entry) -> bool {
+        let Some(fix) = cause.repair().filter(|fix| fix.keeps_change(&entry.case.config)) else {
+            return false;
+        };
+        let registry = self.baseline.diagnoser.registry;
+        let question = self.baseline.own(&entry.case.question);
+        let (Ok(plain), Ok(fixed)) = (registry.compared(&question), registry.compared(&repaired(&question, [&fix])))
+        else {
+            return false;
+        };
+        differs_on(&plain, &fixed, &plain.instance.replayed(&entry.case.config.instance.script(&entry.case.path)))
+    }
+
     /// Searches the baseline for a bug whose fix it lacks: in the bounds of that bug's stored paths, and then in those of
     /// the design's violation with one more event.
-    fn finds(&self, cause: &Cause, entry: &Entry) -> bool {
+    fn finds(&self, entry: &Entry) -> bool {
         let side = self.baseline.searched(self.of_baseline);
         let (case, name) = (&entry.case, entry.name());
-        if has_fix_of(&side, cause, case) {
-            return false;
-        }
         let mut places = Vec::new();
         for stored in self.baseline.stored.iter().filter(|stored| stored.about == name && !stored.is_boundary) {
             let bounds = self.baseline.bounds_of(&stored.bounds, &stored.config);
