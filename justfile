@@ -236,7 +236,7 @@ hunts *ARGS: programs
 patches +ARGS: programs
     python3 model/benches/experiments/patches.py "$@"
 
-# Count the mistakes of a round, from 1 to 5, that `test` catches.
+# Count the mistakes of a round, from 1 to 6, that `test` catches.
 [group('experiments: rates')]
 mistakes ROUND *ARGS:
     shift; conformance/mistakes/play_round.py conformance/mistakes/round-{{ROUND}}.toml "$@"

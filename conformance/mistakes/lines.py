@@ -1,4 +1,4 @@
-"""The driver protocol, for the three implementations in this folder."""
+"""The driver protocol, for the implementations in this folder that have none of their own."""
 
 import json
 import sys

@@ -132,9 +132,9 @@ def mistakes_in_models() -> Iterator[Passage]:
 
 
 def mistakes_in_implementations() -> Iterator[Passage]:
-    lists = tomllib.loads((ROOT / "conformance/mistakes/round-5.toml").read_text(encoding="utf-8"))
+    lists = tomllib.loads((ROOT / "conformance/mistakes/round-6.toml").read_text(encoding="utf-8"))
     first = lists.pop("first_attempt")
-    harmless = lists.pop("harmless")
+    harmless = lists.pop("harmless", {})
     del lists["not_judged"]
     harmful = sum(map(len, lists.values())) - len(harmless)
     caught = first["caught"]
