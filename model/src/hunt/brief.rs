@@ -136,8 +136,11 @@ fn bug_name(judged: &Judged) -> Option<String> {
 fn sentence_of(judged: &Judged) -> String {
     let entry = &judged.entry;
     let title = match entry.diagnosis.known().and_then(|cause| cause.bug()) {
-        Some(bug) if !bug.is_withdrawn() => Some(bug.title.to_owned()),
-        _ => entry.diagnosis.words(Length::Long).or_else(|| harm_in_values(&entry.case)),
+        Some(bug) if bug.is_withdrawn() => {
+            Some(format!("The design has a planted bug that resembles {}: {}", bug.name, bug.title))
+        }
+        Some(bug) => Some(bug.title.to_owned()),
+        None => entry.diagnosis.words(Length::Long).or_else(|| harm_in_values(&entry.case)),
     };
     let text = title.unwrap_or_else(|| format!("It is not true that {}", entry.case.statement()));
     format!("{}.", text.trim_end_matches('.'))

@@ -70,7 +70,7 @@ fn a_transaction_that_a_hidden_divergence_leaves_open_is_known_in_tiering() {
     let general = "tiering/fixed/general:writes=2:transactional=1:elections=1";
     // The second case remains with the fix.
     for bounds in ["shrinks=1:deletions=1:rule.discards_unchecked_log=false", "outside=1:unclean=true:deletions=2"] {
-        let found = cause(&Folder::new(), &format!("{general}:{bounds}"), "open-transaction-hidden");
+        let found = cause(&Folder::new(), &format!("{general}:{bounds}"), "fetch-stops-at-open-transaction");
         assert_eq!(found, "log-start-hides-divergence", "{bounds}");
     }
 }
@@ -315,6 +315,6 @@ fn a_long_history_breaks_no_property_in_an_observer_alone() {
     let aborts = "compaction/fixed/general:offsets=4:keys=1:producers=1:empty_transactions=true:rolls=2:grain=steps";
     let aborts = format!("{aborts}:deletes_records=true:watch=true");
     for (name, property) in [(releases, "held-partition-commit-accepted"), (&aborts, "marker-removed")] {
-        expect(&Folder::new(), &format!("show {name} --violates {property}"), 1, &["holds"]);
+        expect(&Folder::new(), &format!("show {name} --violates {property}"), 1, &["is not exercised"]);
     }
 }

@@ -192,9 +192,9 @@ fn a_spare_broker_hides_no_cost() {
 
 /// Kafka 3.9.0 and 4.0.0 have this rule, and return no aborted record in the finding's steps.
 #[test]
-fn a_rule_that_fixes_a_long_counterexample_has_taken_effect() {
+fn a_rule_that_stops_a_long_counterexample_has_taken_effect() {
     let hunt = format!("hunt compaction/4.4 --rule offset_index=per-append {HUNT}");
-    expect(&Folder::new(), &hunt, 0, &["fixes 1 bug, with no added harm found", "follower-hides-abort"]);
+    expect(&Folder::new(), &hunt, 0, &["with no added harm found", "partly      follower-hides-abort"]);
 }
 
 #[test]
@@ -228,7 +228,7 @@ fn a_kips_table_has_a_column_for_the_change_on_top_of_the_kip() {
         &folder,
         "check KIP-279 --rule KIP-320=applied",
         0,
-        &["with the change", "0 broken; with the change, 1 property fixed"],
+        &["with the change", "0 broken; with the change, 0 properties fixed", "1 whose bug keeps its faulty step"],
     );
     expect(&folder, "check KIP-1251 --rule commit_check=none", 1, &["with the change", "FAIL  "]);
     expect(&folder, "check KIP-279 --rule future_replica=asks-once", 2, &["took no effect"]);

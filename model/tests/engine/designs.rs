@@ -14,7 +14,7 @@ set: {controlled.shutdown.enable: false, min_isr: 2, chosen: 1}";
     let folder = with_files(&[("q.yaml", question)]);
     let text = expect(&folder, &format!("hunt q.yaml {HUNT} --until new --junit j --markdown m"), 1, &[]);
     for report in [text, read(&folder, "j"), read(&folder, "m")].map(|report| words(&report)) {
-        assert!(report.contains("lacks the fix of KIP-903"), "{report}");
+        assert!(report.contains("lost its disk joins the ISR"), "{report}");
         assert!(report.contains("the bounds `starter-2`, `min_isr`, `chosen`. To keep `min_isr`, write `min.insync"));
     }
     assert_eq!(
@@ -44,7 +44,7 @@ fn a_cause_that_the_file_expects_is_not_new() {
     for (expected, code) in [("", 1), ("expect: {S4: fails because KIP-1251}", 0), ("expect: {S4: fails}", 1)] {
         let folder = with_files(&[("q.yaml", &format!("{question}{expected}"))]);
         let text = expect(&folder, &format!("hunt q.yaml {HUNT} --until rule-commit_check"), code, &[]);
-        assert_eq!(text.contains("Expected by the file"), code == 0, "{text}");
+        assert_eq!(text.contains("Accepted by the file"), code == 0, "{text}");
     }
 }
 

@@ -79,7 +79,7 @@ fn a_hunt_without_a_violation_must_exhaust_a_search_with_work() {
     let pinned: String = pinned.flat_map(|(key, value)| [" --set ", key, "=", value.trim()]).collect();
     let hunt = format!("hunt classic/fixed{pinned} --threads 1 {REPORTS}");
     expect(&folder, &format!("{hunt} --set sessions=1 --time-limit 1"), 2, &["Raise --time-limit"]);
-    assert_red(&folder, 2, "No search with the model");
+    assert_red(&folder, 2, "searched in full had the model");
     // The hunt's own time limit loses nothing.
     expect(&folder, &format!("{hunt} --set commits=1 --no-stored-paths --time-limit 2"), 0, &["no violation"]);
 }

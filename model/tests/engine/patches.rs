@@ -125,7 +125,7 @@ fn a_review_shows_what_clients_see_and_exports_what_it_adds() {
     let folder = Folder::new();
     let text = expect(
         &folder,
-        &format!("hunt fencing/4.4 --rule commit_check=strict --export out {HUNT}"),
+        &format!("hunt fencing/4.4 --rule commit_check=strict --export out --verbose {HUNT}"),
         1,
         &["Exported out/"],
     );

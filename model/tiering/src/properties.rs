@@ -26,7 +26,7 @@ pub(crate) const NAMES: &[(&str, &str)] = &[
     ("T9", "closed-segments-uploaded"),
     ("T10", "old-segments-expire"),
     ("T11", "leader-follows-requests"),
-    ("T12", "open-transaction-hidden"),
+    ("T12", "fetch-stops-at-open-transaction"),
 ];
 
 /// The bit of `leader-follows-requests` among the violations of a step.

@@ -6,10 +6,11 @@ use std::fs;
 use fencepost_bugs::{Bug, Cost, Status};
 use fencepost_engine::keys::text;
 use fencepost_model::testing::cause::Repair;
-use fencepost_model::testing::embedded::MODELS;
+use fencepost_model::testing::embedded::{MODELS, Model, records};
 use fencepost_model::testing::hunt::Stored;
 use fencepost_registry::Registry;
 use fencepost_registry::config::Question;
+use fencepost_registry::names::Name;
 use serde_json::Value;
 
 use crate::program::Folder;
@@ -117,7 +118,11 @@ fn harmful_changes(registry: &Registry) -> Vec<String> {
         };
         match (bug.status, bug.rule) {
             (Status::Past, _) if Repair::of(bug).is_some() => {
-                let design = if bug.fixed_in.is_empty() { "fixed" } else { "latest" };
+                // A later design can make a bug harmless, so it returns to the design of its stored path.
+                let stored = records(Model::named(bug.protocol).expect("a model"));
+                let origin = stored.iter().find(|path| path.about == bug.name).map(|path| &path.configuration);
+                let usual = if bug.fixed_in.is_empty() { "fixed" } else { "latest" };
+                let design = origin.map_or(usual, |name| Name::of(name).variant);
                 all.insert(format!("{}/{design} --rule {}=undone", bug.protocol, bug.name));
             }
             // No design has an unsafe fix, so no change can undo it.
@@ -153,7 +158,7 @@ fn harmful_changes(registry: &Registry) -> Vec<String> {
 #[test]
 fn each_recorded_harm_fails_the_review_of_its_change() {
     let changes = harmful_changes(&Registry::shipped());
-    println!("{} changes", changes.len());
+    println!("{} changes:\n{}", changes.len(), changes.join("\n"));
     play(4, |draw| {
         let change = draw.item(&changes);
         let folder = Folder::new();

@@ -91,13 +91,13 @@ fn a_wrong_fetch_response_violates_a_property() {
             Violates(AddedElement, "response-has-committed-records", |_, _, response, _| {
                 change(response, true, |one| one.next = one.records.length());
             }),
-            Violates(AddedElement, "open-transaction-hidden", |log, (offset, _), response, _| {
+            Violates(AddedElement, "fetch-stops-at-open-transaction", |log, (offset, _), response, _| {
                 change(response, *offset == 1, |one| one.next = log.high_watermark);
             }),
             Violates(DroppedElement, READABLE, |_, (offset, _), response, _| {
                 change(response, true, |one| one.next = *offset);
             }),
-            Violates(DroppedElement, "open-transaction-hidden", |_, (offset, isolation), response, _| {
+            Violates(DroppedElement, "fetch-stops-at-open-transaction", |_, (offset, isolation), response, _| {
                 change(response, *isolation == Isolation::ReadCommitted, |one| one.next = *offset);
             }),
             Violates(DroppedElement, "response-lists-aborts", |_, _, response, _| {
