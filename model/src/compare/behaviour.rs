@@ -28,8 +28,7 @@ fn differs_on_walks(one: &ComparedConfig, other: &ComparedConfig, start: &Indice
     })
 }
 
-/// True if the designs differ in the steps of `path`, which is a path of `one`.
-pub(crate) fn differs_on(one: &ComparedConfig, other: &ComparedConfig, path: &Indices) -> bool {
+fn differs_on(one: &ComparedConfig, other: &ComparedConfig, path: &Indices) -> bool {
     let timeline = one.instance.timeline(path).expect("the path comes from this configuration");
     !timeline.is_like(&other.instance.repeated(&one.instance.script(path)))
 }

@@ -10,6 +10,7 @@
 //! | `effect` | the result for one violation |
 //! | `alone` | a known bug behind another one |
 //! | `events` | both designs after the same events |
+//! | `faulty_step` | whether a design still makes a known mistake |
 //! | `behaviour` | whether a patch changes more than a property |
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
@@ -18,6 +19,7 @@ mod alone;
 mod behaviour;
 pub(crate) mod effect;
 mod events;
+mod faulty_step;
 pub(crate) mod presence;
 
 use fencepost_engine::comparison::{Harm, Timing};
@@ -25,11 +27,12 @@ use fencepost_engine::limits::{Limits, StopReason};
 use fencepost_registry::baseline::Unpatched;
 use fencepost_registry::config::{ComparedConfig, Question};
 
-pub(crate) use self::behaviour::{differs_near, differs_on};
+pub(crate) use self::behaviour::differs_near;
 pub(crate) use self::effect::{Compared, Effect, Presence};
 pub(crate) use self::events::{Outcome, Sides};
+pub(crate) use self::faulty_step::takes_faulty_step;
 pub(crate) use self::presence::{Causes, Doubt, Wanted};
-use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired, trigger_of};
+use crate::cause::{Case, Cause, Diagnoser, Diagnosis, Repair, repaired};
 
 /// A design or its baseline. A hunt has it in any bounds, and a check only in its own.
 pub(crate) trait Side {
@@ -169,7 +172,12 @@ impl<S: Side> Comparison<'_, S> {
             return Presence::Same(same);
         }
         let has_fix = has_fix_of(design, cause, case);
-        if !has_fix && counterparts.last().is_some_and(|least| keeps_faulty_step(design, cause, case, least)) {
+        if !has_fix
+            && !cause.is_new()
+            && let Some(fix) = cause.repair().filter(|fix| design.keeps_change(fix))
+            && let Some((question, _)) = counterparts.last()
+            && takes_faulty_step(question, case, &fix, diagnoser.registry)
+        {
             return Presence::Undecided(Doubt::FaultyStep);
         }
         let own = design.own(&case.question);
@@ -242,18 +250,6 @@ fn questions(counterparts: &[(Question, ComparedConfig)]) -> Vec<Question> {
 fn lacks_property(baseline: &ComparedConfig, case: &Case) -> bool {
     let Some(unpatched) = Unpatched::of(baseline.instance.as_ref()) else { return false };
     !case.is_stall() && !unpatched.own_properties().iter().any(|name| name == case.property_name())
-}
-
-/// True if the design still takes a known bug's faulty step on the path: the bug's events are there, and its fix still acts.
-fn keeps_faulty_step(design: &impl Side, cause: &Cause, case: &Case, least: &(Question, ComparedConfig)) -> bool {
-    let (question, config) = least;
-    let Some(bug) = cause.bug() else { return false };
-    let Some(fix) = cause.repair().filter(|fix| design.keeps_change(fix)) else { return false };
-    let Ok(fixed) = design.diagnoser().registry.compared(&repaired(question, [&fix])) else { return false };
-    let instance = &config.instance;
-    let path = instance.replayed(&case.config.instance.script(&case.path));
-    let has_events = bug.trigger.is_empty() || trigger_of(bug).is_on(&instance.events_on(&path, case.property));
-    has_events && differs_on(config, &fixed, &path)
 }
 
 /// True if the change that removes the cause is part of the side's rules, as when it only undoes the user's change.

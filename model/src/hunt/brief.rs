@@ -162,6 +162,9 @@ fn of_violation(judged: &Judged, verdict: Verdict) -> Line {
     if entry.diagnosis.known().is_none() && entry.name() != property {
         let _ = write!(result, ", because of {}", entry.name());
     }
+    if let Some(when) = entry.cause().permitted() {
+        let _ = write!(result, ", {when}");
+    }
     for (_, words) in &judged.events_off {
         let _ = write!(result, ", with {words}");
     }

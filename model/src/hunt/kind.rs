@@ -17,8 +17,8 @@ use super::design::PinnedDesign;
 use super::equal_events::Cost;
 use crate::bugs::Presence;
 use crate::bugs::presence::model_shows;
-use crate::cause::{Case, Cause, repaired};
-use crate::compare::{Causes, Side, differs_on, has_fix_of};
+use crate::cause::{Case, Cause};
+use crate::compare::{Causes, Side, has_fix_of, takes_faulty_step};
 use crate::question::harm_name;
 use crate::route::release_of;
 
@@ -75,21 +75,13 @@ impl<'k> Kinds<'k> {
         if self.is_in_release(cause) || side.elsewhere(cause, &entry.case).is_some() {
             return true;
         }
-        !has_fix_of(&side, cause, &entry.case) && (self.takes_faulty_step(cause, entry) || self.finds(entry))
+        !has_fix_of(&side, cause, &entry.case) && (self.makes_mistake(cause, &entry.case) || self.finds(entry))
     }
 
-    /// True if the bug's fix also acts in the baseline on the same steps. Another bug then only hides the harm there.
-    fn takes_faulty_step(&self, cause: &Cause, entry: &Entry) -> bool {
-        let Some(fix) = cause.repair().filter(|fix| fix.keeps_change(&entry.case.config)) else {
-            return false;
-        };
-        let registry = self.baseline.diagnoser.registry;
-        let question = self.baseline.own(&entry.case.question);
-        let (Ok(plain), Ok(fixed)) = (registry.compared(&question), registry.compared(&repaired(&question, [&fix])))
-        else {
-            return false;
-        };
-        differs_on(&plain, &fixed, &plain.instance.replayed(&entry.case.config.instance.script(&entry.case.path)))
+    /// True if the baseline makes the bug's mistake on the same steps. Another bug then only hides the harm there.
+    fn makes_mistake(&self, cause: &Cause, case: &Case) -> bool {
+        let Some(fix) = cause.repair().filter(|fix| fix.keeps_change(&case.config)) else { return false };
+        takes_faulty_step(&self.baseline.own(&case.question), case, &fix, self.baseline.diagnoser.registry)
     }
 
     /// Searches the baseline for a bug whose fix it lacks: in the bounds of that bug's stored paths, and then in those of

@@ -18,7 +18,7 @@ impl PinnedDesign<'_> {
 
     /// The bugs that this design has, and that `other` lacks.
     pub(super) fn bugs_beyond(&self, other: &Self) -> Vec<&'static Bug> {
-        let own = Bug::past().filter(|bug| bug.protocol == self.config.model());
+        let own = Bug::past().filter(|bug| bug.protocol == self.config.model() && Repair::of(bug).is_some());
         own.filter(|bug| self.fix_of(bug).is_some() && other.fix_of(bug).is_none()).collect()
     }
 

@@ -228,7 +228,7 @@ fn a_kips_table_has_a_column_for_the_change_on_top_of_the_kip() {
         &folder,
         "check KIP-279 --rule KIP-320=applied",
         0,
-        &["with the change", "0 broken; with the change, 0 properties fixed", "1 whose bug keeps its faulty step"],
+        &["with the change", "0 broken; with the change, 1 property fixed"],
     );
     expect(&folder, "check KIP-1251 --rule commit_check=none", 1, &["with the change", "FAIL  "]);
     expect(&folder, "check KIP-279 --rule future_replica=asks-once", 2, &["took no effect"]);

@@ -32,6 +32,13 @@ fn a_bug_whose_faulty_step_remains_is_only_partly_fixed() {
     assert!(entry.is_some_and(|one| one["change"] == "undecided" && one["partly_fixed"] == true), "{entry:?}");
 }
 
+/// This rule rejects the late commit in another way than the finding's own fix does.
+#[test]
+fn another_fix_of_the_same_step_fixes_the_bug() {
+    let check = "check fencing/4.4/general:partitions=2:targets=2:commits=1 --rule current_epoch=checked-while-behind";
+    expect(&Folder::new(), check, 0, &["1 property fixed, 0 left, 0 broken."]);
+}
+
 /// KIP-966 keeps a partition offline where the last ISR member may have lost records.
 #[test]
 fn an_outage_in_place_of_a_loss_is_a_trade_off_and_its_command_says_what_blocks_it() {

@@ -175,7 +175,7 @@ fn a_kip_is_a_rule_that_can_be_undone_or_applied() {
 
 fn assert_fits_one_screen(kip: &str, promise: &str) {
     let text = expect(&Folder::new(), &format!("check {kip} 2>/dev/null"), 0, &[]);
-    assert!(text.starts_with(kip) && words(&text).contains(promise), "{text}");
+    assert!(text.starts_with(&format!("PASS  {kip}")) && words(&text).contains(promise), "{text}");
     assert!(text.lines().count() <= 30 && text.lines().all(|line| line.len() <= 100), "{text}");
     assert!(!text.contains("not identified") && !text.contains("Kafka bug KIP"), "{text}");
 }

@@ -196,8 +196,12 @@ fn a_hunt_fails_for_a_loss_that_the_settings_of_an_unconditional_file_permit() {
     // The setting also adds a finding, so both hunts fail.
     for is_unconditional in [false, true] {
         let folder = with_file("q.yaml", &format!("{file} {is_unconditional}\n"));
-        let text =
-            expect(&folder, "hunt q.yaml --effort 1 --threads 1 --fail-on new", 1, &["Permitted by the settings"]);
+        let text = expect(
+            &folder,
+            "hunt q.yaml --effort 1 --threads 1 --fail-on new",
+            1,
+            &["permitted   committed-value-kept"],
+        );
         assert_eq!(text.contains("The question is unconditional"), is_unconditional, "{text}");
     }
 }

@@ -108,6 +108,10 @@ impl Reviewer<'_> {
             let finding = fix.findings(instance.model()).find(|finding| trigger_of(finding).is_on(&events));
             suspects.extend(finding.map(Cause::Finding));
         }
+        for fix in design.repairs.iter().filter(|fix| fix.keeps_change(&design.config)) {
+            let older = fix.kafka_bugs(&design.config).into_iter().next();
+            suspects.extend(older.map(|bug| Cause::FixedInKafka(bug, fix.clone())));
+        }
         let removes = |fix: Repair| self.has_harm(sides, &repaired(&sides.question, [&fix]), harmful) == Some(false);
         if let Some(known) = suspects.into_iter().find(|suspect| suspect.repair().is_some_and(removes)) {
             return Some(known);

@@ -5,7 +5,7 @@ use std::fs;
 
 use fencepost_bugs::{Bug, Cost, Status};
 use fencepost_engine::keys::text;
-use fencepost_model::testing::cause::Repair;
+use fencepost_model::testing::cause::{Diagnoser, Repair};
 use fencepost_model::testing::embedded::{MODELS, Model, records};
 use fencepost_model::testing::hunt::Stored;
 use fencepost_registry::Registry;
@@ -102,6 +102,23 @@ fn check_finds_no_added_harm_in_bounds_that_a_passing_hunt_has_covered() {
     println!("checked {checked} configurations");
 }
 
+/// The finding whose fix also removes this one from the fixed variant. The change that causes the harm then undoes both.
+fn covering(finding: &Bug, registry: &Registry) -> Option<&'static Bug> {
+    let own = Question::parse(finding.configuration).ok()?;
+    let instance = registry.configure(&own).ok()?.instance;
+    let script = instance.script(&finding.path.parse().ok()?);
+    let property = instance.find_property(finding.properties[0]).ok()?;
+    let fails_without = |fixes: &[&Bug]| {
+        let base = Name { variant: "fixed", ..own.parts() }.to_string();
+        let rules = fixes.iter().map(|fix| (fix.name.to_owned(), "undone".to_owned())).collect();
+        Diagnoser::quick(registry).case(Question { base, rules, ..own.clone() }, property, &script).is_some()
+    };
+    if fails_without(&[finding]) {
+        return None;
+    }
+    Bug::modelled_findings().find(|other| other.protocol == finding.protocol && fails_without(&[finding, other]))
+}
+
 /// The arguments of `hunt` for each change whose harm the catalogue, `costs.yaml` or a stored path records.
 fn harmful_changes(registry: &Registry) -> Vec<String> {
     let mut all = BTreeSet::new();
@@ -127,7 +144,8 @@ fn harmful_changes(registry: &Registry) -> Vec<String> {
             }
             // No design has an unsafe fix, so no change can undo it.
             (Status::Finding, Some(fix)) if has("fixed", fix) => {
-                all.insert(format!("{}/fixed --rule {}=undone", bug.protocol, bug.name));
+                let others = covering(bug, registry).map_or_default(|other| format!(" --rule {}=undone", other.name));
+                all.insert(format!("{}/fixed --rule {}=undone{others}", bug.protocol, bug.name));
             }
             (Status::Limit, Some(fix @ (key, _))) if has("fixed", fix) && !has("latest", fix) => {
                 let kafka = rules("latest").into_iter().find(|rule| rule.name == key).expect("the model has the rule");

@@ -75,7 +75,7 @@ fn what_is_undecided_is_not_green_but_hides_no_added_harm() {
     let presence = Presence::Undecided(Doubt::TooLarge);
     outcomes[0].entries[0].entry.compared = Some(Compared { effect: Effect::Undecided, presence, ..compared });
     assert_eq!(conclusion(&outcomes).exit_code(), 4);
-    assert!(report::text(&outcomes[0], false).contains("it may be added"));
+    assert!(report::text(&outcomes[0], false).contains("\n  undecided   "));
     assert!(!report::result(&outcomes).contains("no added harm found"));
 
     outcomes.push(reviewed("gaps/fixed/general:rule.checkpoints_log_start=false", Some("new")));
