@@ -61,7 +61,6 @@ pub enum CommitRule {
 }
 
 impl CommitRule {
-    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
     #[doc(hidden)]
     pub fn is_default(&self) -> bool {
         *self == Self::Isr

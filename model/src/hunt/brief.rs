@@ -13,7 +13,7 @@ use super::kind::HarmKind;
 use super::recorded::RecordedHarm;
 use super::rows::{Harm, Row, Verdict, rows};
 use super::{HuntResult, Judged};
-use crate::cause::Length;
+use crate::cause::{Cause, Length};
 use crate::compare::Presence;
 use crate::render::steps::counted;
 use crate::render::text::hanging;
@@ -135,7 +135,7 @@ fn bug_name(judged: &Judged) -> Option<String> {
 /// The known bug's title, or else what its steps end in.
 fn sentence_of(judged: &Judged) -> String {
     let entry = &judged.entry;
-    let title = match entry.diagnosis.known().and_then(|cause| cause.bug()) {
+    let title = match entry.diagnosis.known().and_then(Cause::bug) {
         Some(bug) if bug.is_withdrawn() => {
             Some(format!("The design has a planted bug that resembles {}: {}", bug.name, bug.title))
         }

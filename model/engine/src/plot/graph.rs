@@ -74,7 +74,7 @@ struct Tree {
     last: usize,
 }
 
-fn is_marked(marks: &Marks, from: usize, edge: &Edge) -> bool {
+fn is_marked(marks: &Marks, from: usize, edge: Edge) -> bool {
     edge.action.is_some_and(|action| marks.contains(&(narrow(from), action)))
 }
 
@@ -151,7 +151,7 @@ impl Graph {
         let Some(end) = self.nodes.iter().map(Node::progress).max() else {
             return Sighting { with: None, without: None };
         };
-        let occurs = |from: usize, edge: &Edge| is_marked(marks, from, edge);
+        let occurs = |from: usize, edge: &Edge| is_marked(marks, from, *edge);
         let with = self.tree(false, &occurs, &|node, is_met| is_met.then(|| self.nodes[node].progress()));
         let recurs = self.recurring(marks);
         let lacks = |node: usize, is_met: bool| {
@@ -168,7 +168,7 @@ impl Graph {
     /// For each node, true if it is at rest and a marked step is among the routine ones that go on there for ever.
     fn recurring(&self, marks: &Marks) -> Vec<bool> {
         let repeats = |node: &usize| {
-            self.nodes[*node].is_at_rest && self.routine_of(*node).iter().any(|edge| is_marked(marks, *node, edge))
+            self.nodes[*node].is_at_rest && self.routine_of(*node).iter().any(|edge| is_marked(marks, *node, *edge))
         };
         let mut open: Vec<_> = (0..self.nodes.len()).filter(repeats).collect();
         let mut recurs = vec![false; self.nodes.len()];

@@ -63,8 +63,8 @@ pub fn words<P: Protocol>(
     if !diagram.shows_messages() {
         return lines;
     }
-    let lanes = actor_lanes(protocol);
-    let lane = |id: u8, msg: &P::Msg| &lanes[usize::from(diagram.lane(id, msg))];
+    let actors = actor_lanes(protocol);
+    let lane = |id: u8, msg: &P::Msg| &actors[usize::from(diagram.lane(id, msg))];
     let text = |Envelope { src, msg, .. }: &Envelope<P::Msg>| {
         diagram.describe_sent(*src, msg).unwrap_or_else(|| protocol.describe_message(msg))
     };
