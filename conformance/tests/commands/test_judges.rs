@@ -66,7 +66,10 @@ fn kip(sandbox: &Sandbox, arguments: &str, exit: i32, name: &str) -> (Value, Str
     let text = sandbox.run(&format!("{TEST} {arguments} --json r.json"), exit);
     let report: Value = serde_json::from_str(&sandbox.read("r.json")).expect("JSON");
     let entry = report["kips"].as_array().expect("a list").iter().find(|it| it["name"] == name).expect("the KIP");
-    (entry.clone(), text.lines().find(|line| line.contains(&format!("  {name} is "))).expect("its line").to_owned())
+    (
+        entry.clone(),
+        text.lines().find(|line| line.contains(&format!("The bug of {name} is "))).expect("its line").to_owned(),
+    )
 }
 
 /// `part` is in the one part that is untested, and is `None` if the KIP is kept without a qualification.

@@ -219,6 +219,7 @@ impl Finder<'_> {
         // Most of these have a cause that a path of its own has already named.
         others.into_iter().take_while(|_| goes_on()).for_each(|(case, about)| self.triage_stored(case, about));
         self.found().entries.iter_mut().for_each(|entry| entry.is_stored = true);
+        self.search_refused();
         let short = self.design.plan.probes.iter().map(|bounds| (bounds, PROBE_TIME));
         let probes = short.chain(self.design.plan.long_probes.iter().map(|bounds| (bounds, LONG_PROBE_TIME)));
         for (bounds, time) in probes.take_while(|_| self.options.replays_stored && goes_on()) {

@@ -44,6 +44,14 @@ fn without_its_condition_an_unclean_election_loses_an_acknowledged_record() {
 }
 
 #[test]
+fn the_shortest_unconditional_hunt_shows_the_loss_that_a_setting_permits() {
+    for (design, setting) in [("replication", "unclean.leader.election.enable=true"), ("consumer", "unclean=1")] {
+        let hunt = format!("hunt {design}/4.4 --set {setting} --unconditional --effort 0.01");
+        expect(&Folder::new(), &hunt, 1, &["refuses a loss"]);
+    }
+}
+
+#[test]
 fn an_expectation_says_how_much_doubt_it_accepts() {
     let folder = Folder::new();
     for (configuration, verdict, code, advises) in [
