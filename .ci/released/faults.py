@@ -57,7 +57,7 @@ def list_with_responses(old: Path, conformance: Path) -> None:
 
 def accepted_harm(old: Path, model: Path) -> None:
     report = run(old, model, "hunt", SAMPLES / "accepted-harm.yaml", "--effort=1")
-    if "Accepted by the file" not in report:
+    if "the file accepts it" not in " ".join(report.split()):
         sys.exit(f"the hunt of accepted-harm.yaml no longer shows the harm that the file accepts:\n{report}")
 
 
