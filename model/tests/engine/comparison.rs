@@ -334,7 +334,7 @@ fn every_example_of_a_design_has_its_settings_and_every_report_has_the_cost_of_i
     let pins = only_faults("replication", "resends unfences");
     let folder = Folder::new();
     let hunt = format!("hunt replication/4.3 --set min.insync.replicas=2 {pins} --rule watermark_check=at-once {HUNT}");
-    let text = expect(&folder, &hunt, 0, &["undecided   resent-proposal"]);
+    let text = expect(&folder, &hunt, 0, &["partly      resent-proposal"]);
     for entry in folder.report()["verdicts"].as_array().expect("a list") {
         assert!(entry["command"].as_str().expect("a command").contains("min_isr=2"), "{entry}");
     }
