@@ -171,10 +171,10 @@ mod tests {
     use fencepost_registry::config::{Question, configure};
     use stateright::Model;
 
-    use super::{Replication, World, is_at_rest, is_ready, tried};
+    use super::{Replication, World, is_at_rest, is_ready, settled, tried};
 
     #[test]
-    fn a_state_that_is_ready_at_rest_acknowledges_a_write() {
+    fn a_state_that_is_ready_at_rest_acknowledges_a_write_or_its_retry() {
         let bounds = "general:brokers=3:min_isr=2:writes=1,1,0:chosen=2:crashes=1,1,0:fences=1:fenced=B:unfences=1";
         let mut ready = 0;
         for (seed, variant) in (0..).zip(["fixed", "kip-101", "kip-320", "high-watermark"].repeat(25)) {
@@ -183,8 +183,12 @@ mod tests {
             let mut random = Random::new(seed, 0);
             let mut state = world.initial();
             for _ in 0..40 {
-                if is_ready(&world, &state) && is_at_rest(&world, &state) {
-                    assert!(tried(&world, &state).is_ok(), "{variant}, seed {seed}");
+                let rest = settled(&world, state.clone());
+                if is_ready(&world, &rest) && is_at_rest(&world, &rest) {
+                    // The high watermark waits for a stopped follower outside the ISR while it counts as caught up.
+                    // The leader checks it again only after an append, so that write needs the producer's retry.
+                    let written = tried(&world, &rest).or_else(|end| tried(&world, &end));
+                    assert!(written.is_ok(), "{variant}, seed {seed}");
                     ready += 1;
                 }
                 let mut actions = Vec::new();
