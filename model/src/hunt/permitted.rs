@@ -43,8 +43,8 @@ impl Finder<'_> {
         }
     }
 
-    fn enter_permitted(&self, permit: &Permit, case: Option<Case>, care: Care) {
-        let permitted = case.filter(|case| self.design.diagnoser.permitted(case).is_some());
+    fn enter_permitted(&self, permit: &Permit, violation: Option<Case>, care: Care) {
+        let permitted = violation.filter(|case| self.design.diagnoser.permitted(case).is_some());
         let entry = permitted.and_then(|case| self.examine(&case, &[], care));
         if let Some(entry) = entry.filter(|entry| entry.cause().permitted() == Some(&permit.when)) {
             self.work().tally.note_permitted(&entry.case.config, &self.design.config, &permit.when);
