@@ -408,8 +408,9 @@ impl Stage {
         if call.is_heartbeat() {
             // A busy application may hold records that the client can no longer take back.
             self.fenced_heartbeats = if is_fenced && !self.is_busy() { self.fenced_heartbeats + 1 } else { 0 };
-            // Those heartbeats say nothing about the partitions of a later membership.
-            if self.fenced_heartbeats >= FENCED_HEARTBEATS_LIMIT && self.group.client().is_none() {
+            // Heartbeats with an unknown id say nothing about the partitions of a later membership.
+            let is_about_latest = self.group.client().is_none() || error == Some(ErrorCode::FencedMemberEpoch);
+            if self.fenced_heartbeats >= FENCED_HEARTBEATS_LIMIT && is_about_latest {
                 self.ledgers.values_mut().for_each(Ledger::release);
             }
         }
